@@ -57,12 +57,18 @@ public:
     using Aside = std::function<void(Time at, Item item)>;
     void putAside(Aside aside) { m_aside = std::move(aside); }
     void moveTo(Time time) { m_clock.moveTo(time); }
-    bool repeatsStaleRounds() const { return m_options.replica.raft.repeatsStaleRounds; }
-    void endStaleRounds(); // and the legacy behavior, which is older
-    bool hasLenientPreVotes() const { return m_options.replica.raft.lenientPreVotes; }
-    void endLenientPreVotes();
+    bool has(OldBehavior behavior) const { return m_options.replica.raft.has(behavior); }
+    void end(OldBehavior behavior); // in all nodes
+    bool repeatsStaleRounds() const { return has(OldBehavior::StaleRounds); }
+    void endStaleRounds() // and the legacy behavior, which is older
+    {
+        end(OldBehavior::BlockingRecovery);
+        end(OldBehavior::StaleRounds);
+    }
+    bool hasLenientPreVotes() const { return has(OldBehavior::LenientPreVotes); }
+    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
     bool refusesUnconfirmed() const { return m_options.replica.refusesUnconfirmed; }
-    void endUnconfirmedRefusals();
+    void endUnconfirmedRefusals() { end(OldBehavior::UnconfirmedRefusals); }
     Time now() const { return m_clock.now(); }
     std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 
@@ -245,8 +251,6 @@ private:
     std::optional<NodeId> strangerIn(const Restored& disk) const;
     bool mustRecover(const ServerNode& node) const;
     bool legacyOthersSuffice(const ServerNode& wiped) const;
-    void endLegacyRecovery();
-    void endLegacyBehavior();
     void noteChangeRequest(const Raft& leading, const ChangeMembers& change);
     Result<Ok> forceRecovery(const NodeId& wanted);
     bool isOfOldDisk(const item::PacketAtNode& packet) const;

@@ -29,52 +29,6 @@ bool ClusterCore::legacyOthersSuffice(const ServerNode& wiped) const
     return quorumState(*latest, isIntact) == QuorumState::Won;
 }
 
-void ClusterCore::endLegacyRecovery()
-{
-    m_options.replica.raft.legacyRecovery = false;
-    for (const auto& [id, each] : m_nodes) {
-        if (each->isUp())
-            each->replica->endLegacyRecovery();
-    }
-}
-
-void ClusterCore::endLegacyBehavior()
-{
-    m_options.replica.raft.legacyBehavior = false;
-    for (const auto& [id, each] : m_nodes) {
-        if (each->isUp())
-            each->replica->endLegacyBehavior();
-    }
-}
-
-void ClusterCore::endStaleRounds()
-{
-    endLegacyBehavior();
-    m_options.replica.raft.repeatsStaleRounds = false;
-    for (const auto& [id, each] : m_nodes) {
-        if (each->isUp())
-            each->replica->endStaleRounds();
-    }
-}
-
-void ClusterCore::endLenientPreVotes()
-{
-    m_options.replica.raft.lenientPreVotes = false;
-    for (const auto& [id, each] : m_nodes) {
-        if (each->isUp())
-            each->replica->endLenientPreVotes();
-    }
-}
-
-void ClusterCore::endUnconfirmedRefusals()
-{
-    m_options.replica.refusesUnconfirmed = m_options.replica.raft.mixesQuorums = false;
-    for (const auto& [id, each] : m_nodes) {
-        if (each->isUp())
-            each->replica->endUnconfirmedRefusals();
-    }
-}
-
 bool ClusterCore::hasIntactDisk(const NodeId& id) const
 {
     const ServerNode* found = node(id);

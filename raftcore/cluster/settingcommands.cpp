@@ -152,4 +152,13 @@ bool areFair(const RaftTuning& tuning)
         && tuning.maxPendingReads > 0 && tuning.maxInflightChunks > 0;
 }
 
+void ClusterCore::end(OldBehavior behavior)
+{
+    m_options.replica.set(behavior, false);
+    for (const auto& [id, each] : m_nodes) {
+        if (each->replica)
+            each->replica->end(behavior);
+    }
+}
+
 } // namespace raft::cluster

@@ -19,6 +19,7 @@ raftarium_library(raftcore_consensus
     log.cpp
     message.cpp
     observation.cpp
+    oldbehaviors.cpp
     packetid.cpp
     persistence.cpp
     proposals.cpp

@@ -6,6 +6,7 @@
 #include "raftcore/consensus/log.h"
 #include "raftcore/consensus/message.h"
 #include "raftcore/consensus/observation.h"
+#include "raftcore/consensus/oldbehaviors.h"
 #include "raftcore/consensus/roles.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/snapshot.h"
@@ -175,6 +176,10 @@ struct RaftOptions : RaftTuning {
     // Acts as release 0.7.0 did, to replay its runs: a leader that needs more copies than a majority, and hears only a
     // majority, behaves as if the others were recovering their disks.
     bool mixesQuorums = false;
+    std::array<bool, oldBehaviors.size()> otherOldBehaviors{}; // those without a field above; use has() and set()
+
+    bool has(OldBehavior behavior) const;
+    void set(OldBehavior behavior, bool isOld);
 };
 
 // What a node finds on its disk when it comes up.
@@ -242,11 +247,12 @@ public:
     void amendSnapshot(SnapshotPtr snapshot);
     // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
     void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
-    void endLegacyRecovery() { m_options.legacyRecovery = false; }
-    void endLegacyBehavior() { m_options.legacyBehavior = false; }
-    void endStaleRounds() { m_options.repeatsStaleRounds = false; }
-    void endMixedQuorums() { m_options.mixesQuorums = false; }
-    void endLenientPreVotes() { m_options.lenientPreVotes = false; }
+    void end(OldBehavior behavior) { m_options.set(behavior, false); }
+    void endLegacyRecovery() { end(OldBehavior::UnsafeRecovery); }
+    void endLegacyBehavior() { end(OldBehavior::BlockingRecovery); }
+    void endStaleRounds() { end(OldBehavior::StaleRounds); }
+    void endMixedQuorums() { end(OldBehavior::UnconfirmedRefusals); }
+    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
     const char* brokenInvariant() const { return m_broken; }

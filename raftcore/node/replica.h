@@ -33,6 +33,13 @@ struct ReplicaOptions {
     // Acts as releases up to 0.7.0 did, to replay their runs: a leader refuses ranges and conditions from its own view
     // of Raft's log, and one that leads from the start drops forwarded appends.
     bool refusesUnconfirmed = false;
+
+    void set(OldBehavior behavior, bool isOld)
+    {
+        raft.set(behavior, isOld);
+        if (behavior == OldBehavior::UnconfirmedRefusals)
+            refusesUnconfirmed = isOld;
+    }
 };
 
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
@@ -79,15 +86,16 @@ public:
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
-    void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
-    void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
-    void endStaleRounds() { m_raft.endStaleRounds(); }
-    void endLenientPreVotes() { m_raft.endLenientPreVotes(); }
-    void endUnconfirmedRefusals() // and what else release 0.7.0 did differently
+    void end(OldBehavior behavior)
     {
-        m_options.refusesUnconfirmed = false;
-        m_raft.endMixedQuorums();
+        m_options.set(behavior, false);
+        m_raft.end(behavior);
     }
+    void endLegacyRecovery() { end(OldBehavior::UnsafeRecovery); }
+    void endLegacyBehavior() { end(OldBehavior::BlockingRecovery); }
+    void endStaleRounds() { end(OldBehavior::StaleRounds); }
+    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
+    void endUnconfirmedRefusals() { end(OldBehavior::UnconfirmedRefusals); }
     // Entries that the leader's log is known to hold. If a snapshot replaces this node's log, they show how much of
     // that log was committed.
     void setLeaderEntries(std::vector<std::pair<Index, Term>> entries) { m_leaderEntries = std::move(entries); }

@@ -66,7 +66,15 @@ public:
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
         std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand",
-                                            "strictPreVotesFrom", "leader", "nextIndex", "dataCenters", "dataCenterDelays"};
+                                            "noAbstentions", "leader", "nextIndex", "dataCenters", "dataCenterDelays"};
+        Corrections corrections = m_out.corrections();
+        for (const OldBehaviorInfo& old : oldBehaviors) {
+            if (!old.isOnlyInRecordings) {
+                names.emplace_back(old.member);
+                number(old.member, corrections[old.behavior], Term::limit - 1);
+            }
+        }
+        m_out.setCorrections(corrections);
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -86,7 +94,7 @@ public:
             time(each.name, each.value);
         flag("latePackets", m_out.latePackets);
         flag("electionsByHand", m_out.electionsByHand);
-        number("strictPreVotesFrom", m_out.strictPreVotesFrom, Term::limit - 1);
+        flag("noAbstentions", m_out.noAbstentions);
         readRules();
         readDisks();
         readLeader();
@@ -380,8 +388,12 @@ std::string toJson(const LabOptions& given)
         out.member("electionsByHand", true);
     if (!options.dataCenters.isEmpty())
         trace::writeDataCenters(out, options.dataCenters);
-    if (options.strictPreVotesFrom != 1)
-        out.member("strictPreVotesFrom", options.strictPreVotesFrom);
+    if (options.noAbstentions)
+        out.member("noAbstentions", true);
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (const std::uint64_t from = options.corrections()[old.behavior]; from != Corrections::always && !old.isOnlyInRecordings)
+            out.member(old.member, from);
+    }
     std::vector<Rule> on;
     for (const RuleInfo& info : allRulesAndChanges()) {
         if (options.rules.isOn(info.rule) && !info.onByDefault)

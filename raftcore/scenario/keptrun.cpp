@@ -3,7 +3,6 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/packets/selectors.h"
-#include "raftcore/consensus/changedlines.h"
 #include "raftcore/scenario/director.h"
 #include "raftcore/text/text.h"
 
@@ -68,20 +67,7 @@ Result<cluster::LabOptions> optionsOf(const trace::Header& header)
 {
     if (header.mode == trace::Mode::Imported)
         return Error{Tr::tr("this run was recorded by another program, so its commands are unknown").toStdString()};
-    cluster::LabOptions options;
-    static_cast<RaftTuning&>(options) = header.tuning();
-    options.nodes = header.nodes.size();
-    options.delay = header.delay;
-    options.jitter = header.jitter;
-    options.diskLatency = header.diskLatency;
-    options.firstElectionAfter = header.firstElectionAfter;
-    options.requestTimeout = header.requestTimeout;
-    options.maxAppendBytes = static_cast<std::size_t>(header.maxAppendBytes);
-    options.latePackets = header.latePackets;
-    options.electionsByHand = header.electionsByHand;
-    options.dataCenters = header.dataCenters;
-    options.seed = header.seed;
-    deviate(options.rules, header.rulesOff);
+    cluster::LabOptions options = cluster::labOptionsOf(header);
     if (header.nodes != cluster::numberedNodes(options.nodes))
         return Error{Tr::tr("a scenario needs nodes named S1, S2 and so on, but this cluster uses other names").toStdString()};
     if (const auto sound = cluster::checkLab(options); !sound)

@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/configuration.h"
 #include "raftcore/consensus/initialleader.h"
+#include "raftcore/consensus/oldbehaviors.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/tuning.h"
 #include "raftcore/trace/datacenters.h"
@@ -10,6 +11,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace raft::trace {
@@ -59,7 +61,21 @@ struct Header : RaftTuning {
     // The first event at which a leader confirms what it refuses (see ReplicaOptions::refusesUnconfirmed). 0 = never.
     std::uint64_t trueRefusalsFrom = 1;
     DataCenters dataCenters{}; // at the beginning; an `admin` event changes them
+    Corrections otherCorrections{}; // those without a field above; use corrections() and setCorrections()
 
+    Corrections corrections() const
+    {
+        Corrections all = otherCorrections;
+        for (const auto& [behavior, field] : correctionFields())
+            all[behavior] = this->*field;
+        return all;
+    }
+    void setCorrections(const Corrections& all)
+    {
+        otherCorrections = all;
+        for (const auto& [behavior, field] : correctionFields())
+            this->*field = std::exchange(otherCorrections[behavior], Corrections::always);
+    }
     bool knows(Known fact) const
     {
         return known ? known->has(fact) : mode != Mode::Imported || fact == Known::Terms || fact == Known::Roles;
@@ -69,6 +85,16 @@ struct Header : RaftTuning {
     bool hasStrictPreVotesAt(std::uint64_t n) const { return strictPreVotesFrom != 0 && n >= strictPreVotesFrom; }
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;
+
+private:
+    static constexpr std::array<std::pair<OldBehavior, std::uint64_t Header::*>, 5> correctionFields()
+    {
+        return {{{OldBehavior::UnsafeRecovery, &Header::recoveryFrom},
+                 {OldBehavior::BlockingRecovery, &Header::revisedFrom},
+                 {OldBehavior::StaleRounds, &Header::freshRoundsFrom},
+                 {OldBehavior::LenientPreVotes, &Header::strictPreVotesFrom},
+                 {OldBehavior::UnconfirmedRefusals, &Header::trueRefusalsFrom}}};
+    }
 };
 
 } // namespace raft::trace

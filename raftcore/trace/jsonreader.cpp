@@ -123,21 +123,13 @@ Result<Header> headerFromJson(std::string_view line)
     else
         header.configuration = Configuration::ofVoters(header.nodes);
     readConfig(in, document, header);
-    header.recoveryFrom = 0;
-    if (find(document, "recoveryFrom"))
-        in.member(document, "recoveryFrom", header.recoveryFrom);
-    header.revisedFrom = 0;
-    if (find(document, "revisedFrom"))
-        in.member(document, "revisedFrom", header.revisedFrom);
-    header.freshRoundsFrom = 0;
-    if (find(document, "freshRoundsFrom"))
-        in.member(document, "freshRoundsFrom", header.freshRoundsFrom);
-    header.strictPreVotesFrom = 0;
-    if (find(document, "strictPreVotesFrom"))
-        in.member(document, "strictPreVotesFrom", header.strictPreVotesFrom);
-    header.trueRefusalsFrom = 0;
-    if (find(document, "trueRefusalsFrom"))
-        in.member(document, "trueRefusalsFrom", header.trueRefusalsFrom);
+    Corrections corrections;
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        corrections[old.behavior] = Corrections::never;
+        if (find(document, old.member))
+            in.member(document, old.member, corrections[old.behavior]);
+    }
+    header.setCorrections(corrections);
     if (find(document, "leader")) {
         in.member(document, "leader", header.leader.node);
         in.member(document, "nextIndex", header.leader.nextIndex);

@@ -98,16 +98,10 @@ std::string toJsonLine(const Header& header)
     });
     writer.EndObject();
     out.member("rulesOff", header.rulesOff);
-    if (header.recoveryFrom != 0)
-        out.member("recoveryFrom", header.recoveryFrom);
-    if (header.revisedFrom != 0)
-        out.member("revisedFrom", header.revisedFrom);
-    if (header.freshRoundsFrom != 0)
-        out.member("freshRoundsFrom", header.freshRoundsFrom);
-    if (header.strictPreVotesFrom != 0)
-        out.member("strictPreVotesFrom", header.strictPreVotesFrom);
-    if (header.trueRefusalsFrom != 0)
-        out.member("trueRefusalsFrom", header.trueRefusalsFrom);
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (const std::uint64_t from = header.corrections()[old.behavior]; from != Corrections::never)
+            out.member(old.member, from);
+    }
     if (!header.leader.node.isEmpty()) {
         out.member("leader", header.leader.node);
         out.member("nextIndex", header.leader.nextIndex);

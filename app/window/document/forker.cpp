@@ -33,8 +33,7 @@ Made withoutPlan(const ForkPlan& plan, const Forker::Progress& progress)
 {
     cluster::LabOptions options = plan.lab->options();
     options.schedule = plan.lab->schedule();
-    options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, plan.n + 1);
-    options.trueRefusalsFrom = std::min(options.trueRefusalsFrom, plan.n + 1);
+    options.endOldBehaviorsAfter(plan.n);
     for (cluster::Planned& planned : options.schedule)
         planned.byHand = planned.byHand || planned.events >= plan.n || planned.at > plan.at; // what is by hand ends at the fork
     auto fork = std::make_unique<cluster::Lab>(std::move(options), monitors());

@@ -22,15 +22,7 @@ std::unique_ptr<raft::cluster::Lab> repeated(const SavedBranch& branch, const Sa
 {
     if (!branch.setup)
         return nullptr;
-    raft::cluster::LabOptions options = *branch.setup;
-    options.freshRoundsFrom = branch.trace->header().freshRoundsFrom;
-    // A run of a release up to 0.6.0 is repeated as it was, and continues under today's rule.
-    const bool isOld = branch.trace->header().strictPreVotesFrom == 0 && options.strictPreVotesFrom == 1;
-    if (isOld && raft::cluster::dependsOnStrictPreVotes(options))
-        options.strictPreVotesFrom = branch.events + 1;
-    const std::uint64_t trueRefusalsFrom = branch.trace->header().trueRefusalsFrom;
-    options.trueRefusalsFrom = trueRefusalsFrom != 0 ? trueRefusalsFrom : branch.events + 1;
-    auto lab = raft::cluster::forkLab(std::move(options), branch.setup->schedule, branch.events,
+    auto lab = raft::cluster::forkLab(*branch.setup, branch.setup->schedule, branch.events,
                                       raft::scenario::monitors(), progress);
     const std::uint64_t stored = branch.trace->size();
     return lab && countCommonEvents(*lab->trace(), *branch.trace, stored) == stored ? std::move(lab)

@@ -4,6 +4,7 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/labprogram.h"
 #include "raftcore/cluster/lab/rebuild.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/wire/budget.h"
 
 #include <algorithm>
@@ -19,9 +20,7 @@ trace::Header headerOf(const LabOptions& options)
     const std::vector<NodeId> nodes = numberedNodes(options.nodes);
     trace::Header header = headerOf(trace::Mode::Lab, options, nodes, nodes, clusterName(options.seed));
     header.started = options.started;
-    header.freshRoundsFrom = options.freshRoundsFrom;
-    header.strictPreVotesFrom = options.strictPreVotesFrom;
-    header.trueRefusalsFrom = options.trueRefusalsFrom;
+    header.setCorrections(options.corrections());
     header.leader = options.leader;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
@@ -43,7 +42,64 @@ void putInOrder(std::vector<Planned>& schedule)
     });
 }
 
+constexpr std::array correctionFields{std::pair(OldBehavior::StaleRounds, &LabOptions::freshRoundsFrom),
+                                      std::pair(OldBehavior::LenientPreVotes, &LabOptions::strictPreVotesFrom),
+                                      std::pair(OldBehavior::UnconfirmedRefusals, &LabOptions::trueRefusalsFrom)};
+constexpr std::array neverCorrectedFields{std::pair(OldBehavior::UnsafeRecovery, &LabOptions::legacyRecovery),
+                                          std::pair(OldBehavior::BlockingRecovery, &LabOptions::legacyBehavior)};
+
 } // namespace
+
+Corrections LabOptions::corrections() const
+{
+    Corrections all = otherCorrections;
+    for (const auto& [behavior, field] : correctionFields)
+        all[behavior] = this->*field;
+    for (const auto& [behavior, isNever] : neverCorrectedFields) {
+        if (this->*isNever)
+            all[behavior] = Corrections::never;
+    }
+    return all;
+}
+
+void LabOptions::setCorrections(const Corrections& all)
+{
+    otherCorrections = all;
+    for (const auto& [behavior, field] : correctionFields)
+        this->*field = std::exchange(otherCorrections[behavior], Corrections::always);
+    for (const auto& [behavior, isNever] : neverCorrectedFields) {
+        this->*isNever = all[behavior] == Corrections::never;
+        otherCorrections[behavior] = std::max(all[behavior], Corrections::always);
+    }
+}
+
+void LabOptions::endOldBehaviorsAfter(std::uint64_t event)
+{
+    Corrections all = corrections();
+    for (const OldBehaviorInfo& old : oldBehaviors)
+        all[old.behavior] = std::min(all[old.behavior], event + 1);
+    setCorrections(all);
+}
+
+LabOptions labOptionsOf(const trace::Header& header)
+{
+    LabOptions options;
+    static_cast<RaftTuning&>(options) = header.tuning();
+    options.nodes = header.nodes.size();
+    options.seed = header.seed;
+    options.delay = header.delay;
+    options.jitter = header.jitter;
+    options.diskLatency = header.diskLatency;
+    options.firstElectionAfter = header.firstElectionAfter;
+    options.requestTimeout = header.requestTimeout;
+    options.maxAppendBytes = static_cast<std::size_t>(header.maxAppendBytes);
+    options.noAbstentions = header.noAbstentions;
+    options.latePackets = header.latePackets;
+    options.electionsByHand = header.electionsByHand;
+    options.dataCenters = header.dataCenters;
+    deviate(options.rules, header.rulesOff);
+    return options;
+}
 
 bool dependsOnStrictPreVotes(const LabOptions& options)
 {
@@ -57,16 +113,13 @@ bool dependsOnStrictPreVotes(const LabOptions& options)
     return isEver(Rule::PreVote, true) && isEver(Rule::LeaderStickiness, false);
 }
 
-CoreOptions Lab::coreOptions(const LabOptions& options)
+CoreOptions Lab::coreOptions(const LabOptions& options, const trace::Header& header)
 {
-    const std::vector<NodeId> nodes = numberedNodes(options.nodes);
-    wire::Framing codec;
-    codec.cluster = clusterName(options.seed);
-    CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
-    core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
-    core.replica.raft.lenientPreVotes = options.strictPreVotesFrom != 1;
-    core.replica.refusesUnconfirmed = core.replica.raft.mixesQuorums = options.trueRefusalsFrom != 1;
-    core.leader = options.leader;
+    // Messages are cut as they would be if they were datagrams.
+    CoreOptions core = coreOptionsOf(options, header.configuration, header.nodes, wire::Framing{header.cluster});
+    for (const OldBehaviorInfo& old : oldBehaviors)
+        core.replica.set(old.behavior, header.corrections().isOldAt(old.behavior, 1));
+    core.leader = header.leader;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
     if (options.requestTimeout > Duration::zero())
@@ -78,7 +131,7 @@ Lab::Parts Lab::partsOf(LabOptions options, std::vector<std::unique_ptr<EventObs
 {
     auto store = std::make_shared<trace::TraceStore>(options.program ? options.program->header(options) : headerOf(options),
                                                      options.trace);
-    CoreOptions core = coreOptions(options);
+    CoreOptions core = coreOptions(options, options.program ? headerOf(options) : store->header());
     std::vector<NodeId> nodes = store->header().nodes;
     return {std::move(options), std::move(core), std::move(nodes), std::move(store), std::move(observers), {}};
 }
@@ -133,13 +186,15 @@ const Planned* Lab::due() const
 
 void Lab::endOldBehaviorsWhenDue(std::uint64_t nextEvent)
 {
-    const trace::Header& header = trace()->header();
-    if (m_core.repeatsStaleRounds() && header.freshRoundsFrom != 0 && nextEvent >= header.freshRoundsFrom)
-        m_core.endStaleRounds();
-    if (m_core.hasLenientPreVotes() && header.hasStrictPreVotesAt(nextEvent))
-        m_core.endLenientPreVotes();
-    if (m_core.refusesUnconfirmed() && header.trueRefusalsFrom != 0 && nextEvent >= header.trueRefusalsFrom)
-        m_core.endUnconfirmedRefusals();
+    if (!std::exchange(m_mayHaveOldBehaviors, false))
+        return;
+    const Corrections corrections = trace()->header().corrections();
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (corrections.isOldAt(old.behavior, nextEvent))
+            m_mayHaveOldBehaviors = true;
+        else if (m_core.has(old.behavior))
+            m_core.end(old.behavior);
+    }
 }
 
 std::optional<Time> Lab::dueTime() const
@@ -294,9 +349,7 @@ std::unique_ptr<Lab> forkLab(LabOptions options, std::vector<Planned> schedule, 
                              const std::function<bool(double)>& progress)
 {
     options.schedule = std::move(schedule);
-    options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
-    options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
-    options.trueRefusalsFrom = std::min(options.trueRefusalsFrom, n + 1);
+    options.endOldBehaviorsAfter(n);
     auto fork = std::make_unique<Lab>(std::move(options), std::move(observers));
     return fork->runAgain(n, progress) ? std::move(fork) : nullptr;
 }

@@ -28,7 +28,16 @@ struct LabOptions : ClusterOptions {
     std::uint64_t strictPreVotesFrom = 1; // as in trace::Header; it is for the runs of releases up to 0.6.0
     InitialLeader leader{};               // Its disk must hold its vote for itself.
     std::uint64_t trueRefusalsFrom = 1;   // as in trace::Header; it is for the runs of releases up to 0.7.0
+    Corrections otherCorrections{};       // those without a field; use corrections() and setCorrections()
+
+    Corrections corrections() const;
+    void setCorrections(const Corrections& all);
+    // For a fork after this event: the old behaviors that have an end last no further.
+    void endOldBehaviorsAfter(std::uint64_t event);
 };
+
+// The settings with which a recorded run began, for today's nodes. Its schedule, disks and first leader are left out.
+LabOptions labOptionsOf(const trace::Header& header);
 
 // Whether `strictPreVotesFrom` can change this run. For that, the rules or the schedule must have PreVote on at some
 // time, and leader stickiness off at some time.
@@ -100,7 +109,7 @@ private:
     };
     explicit Lab(Parts parts);
     static Parts partsOf(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers);
-    static CoreOptions coreOptions(const LabOptions& options);
+    static CoreOptions coreOptions(const LabOptions& options, const trace::Header& header);
     void openDisks();
     const Planned* due() const; // a planned command whose turn it is
     std::optional<Time> dueTime() const; // of that command, or else of the next item
@@ -115,6 +124,7 @@ private:
     ClusterCore m_core;
     Duration m_stride = longestStride;
     bool m_isRebuilt = false;
+    bool m_mayHaveOldBehaviors = true;
     std::size_t m_planned = 0; // of the options' schedule, in order: those before were given
     std::vector<Planned> m_given;
     std::uint64_t m_steps = 0;

@@ -5,10 +5,8 @@
 #include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/cluster/lab/ledworld.h"
 #include "raftcore/cluster/lab/replaytexts.h"
-#include "raftcore/consensus/changedlines.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/file.h"
-#include "raftcore/wire/budget.h"
 
 #include <algorithm>
 
@@ -22,34 +20,6 @@ constexpr std::uint64_t mostQuiet = 5'000'000; // items in a row that do nothing
 bool comesFromLive(const trace::Header& header)
 {
     return header.mode == trace::Mode::Live || (header.origin && header.origin->mode == trace::Mode::Live);
-}
-
-LabOptions labOptionsOf(const trace::Header& header)
-{
-    LabOptions options;
-    static_cast<RaftTuning&>(options) = header.tuning();
-    options.nodes = header.nodes.size();
-    options.delay = header.delay;
-    options.jitter = header.jitter;
-    options.diskLatency = header.diskLatency;
-    options.firstElectionAfter = header.firstElectionAfter;
-    options.seed = header.seed;
-    options.requestTimeout = header.requestTimeout;
-    options.started = header.started;
-    options.noAbstentions = header.noAbstentions;
-    options.legacyRecovery = header.recoveryFrom != 1;
-    options.legacyBehavior = header.revisedFrom != 1;
-    options.latePackets = header.latePackets;
-    options.electionsByHand = header.electionsByHand;
-    options.dataCenters = header.dataCenters;
-    deviate(options.rules, header.rulesOff);
-    return options;
-}
-
-// Messages are cut as they were when they were datagrams.
-wire::Framing codecOf(const trace::Header& header)
-{
-    return {header.cluster};
 }
 
 Result<Ok> checkHeader(const trace::Header& header)
@@ -116,27 +86,16 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     trace::Header header = recorded;
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
-    // A fork of an older recording continues as today's nodes act.
-    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom, &header.strictPreVotesFrom,
-                                &header.trueRefusalsFrom}) {
-        if (options.origin && (*from == 0 || *from > options.until))
-            *from = options.until + 1;
-    }
+    if (options.origin) // A fork of an older recording continues as today's nodes act.
+        header.setCorrections(recorded.corrections().continuedAfter(options.until));
 
     const bool isLed = comesFromLive(recorded);
     self->m_ledUntil = !isLed ? 0 : recorded.mode == trace::Mode::Live ? ~std::uint64_t{0} : recorded.origin->events;
     Lab::Parts parts{labOptionsOf(recorded), {}, recorded.nodes, nullptr, std::move(options.observers), {}};
+    parts.options.started = recorded.started;
     parts.options.trace = options.limits;
     parts.store = std::make_shared<trace::TraceStore>(std::move(header), options.limits);
-    parts.core = coreOptionsOf(parts.options, recorded.configuration, recorded.nodes, codecOf(recorded));
-    parts.core.replica.raft.repeatsStaleRounds = recorded.freshRoundsFrom != 1;
-    parts.core.replica.raft.lenientPreVotes = recorded.strictPreVotesFrom != 1;
-    parts.core.replica.refusesUnconfirmed = parts.core.replica.raft.mixesQuorums = recorded.trueRefusalsFrom != 1;
-    parts.core.leader = recorded.leader;
-    if (recorded.requestTimeout > Duration::zero())
-        parts.core.replica.requestTimeout = recorded.requestTimeout;
-    if (recorded.maxAppendBytes > 0)
-        parts.core.replica.raft.maxAppendBytes = static_cast<std::size_t>(recorded.maxAppendBytes);
+    parts.core = Lab::coreOptions(parts.options, recorded);
     if (isLed) { // a cluster that was reopened, or that was told so, drew others than its seed says
         parts.core.recordedDraw = [self](const NodeId& node, Incarnation, std::uint64_t n) {
             return self->recordedDraw(node, n);
@@ -291,14 +250,6 @@ void Reenactor::drive(const trace::Event& event)
         if (!m_made.empty()) // It has lost the corrupted packets that were on their way.
             return;
     }
-    if (core().m_options.replica.raft.legacyRecovery) {
-        if (const std::uint64_t from = m_lab->trace()->header().recoveryFrom; from != 0 && event.n >= from)
-            core().endLegacyRecovery();
-    }
-    if (core().m_options.replica.raft.legacyBehavior) {
-        if (const std::uint64_t from = m_lab->trace()->header().revisedFrom; from != 0 && event.n >= from)
-            core().endLegacyBehavior();
-    }
     m_lab->endOldBehaviorsWhenDue(event.n);
     if (!event.node.isEmpty() && core().node(event.node) == nullptr)
         return differ(event, nullptr);
@@ -354,10 +305,8 @@ std::unique_ptr<Lab> Reenactor::release()
     if (isLed())
         letGo();
     core().m_options.recordedDraw = {};
-    core().endLegacyRecovery();
-    core().endStaleRounds();
-    core().endLenientPreVotes();
-    core().endUnconfirmedRefusals();
+    for (const OldBehaviorInfo& old : oldBehaviors)
+        core().end(old.behavior);
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));

@@ -224,20 +224,15 @@ private:
         const trace::Header& header = m_history->store().header();
         const trace::ClusterState& state = m_at.start;
         cluster::LabOptions& options = m_made.options;
+        options = cluster::labOptionsOf(header);
         static_cast<RaftTuning&>(options) = state.tuning;
         options.nodes = state.nodes.size();
         options.rules = state.rules();
         options.dataCenters = state.dataCenters;
         options.electionsByHand = state.electionsByHand;
         options.firstElectionAfter = {};
-        options.delay = header.delay;
-        options.jitter = header.jitter;
-        options.diskLatency = header.diskLatency;
-        options.requestTimeout =
-            header.requestTimeout > Duration() ? header.requestTimeout : cluster::usualRequestTimeout(header);
-        options.maxAppendBytes = header.maxAppendBytes;
-        options.noAbstentions = header.noAbstentions;
-        options.latePackets = header.latePackets;
+        if (options.requestTimeout == Duration())
+            options.requestTimeout = cluster::usualRequestTimeout(header);
         for (const trace::NodeState& node : state.nodes) {
             for (const auto& [rule, isOn] : node.ownRules)
                 m_made.nodeSettings.emplace_back(command::SetRule{rule, isOn, node.id});

@@ -71,16 +71,6 @@ void noteHints(const Assignment& assignment, const Submission& submission, const
         result.fingerprint = moves;
 }
 
-// The lenient pre-votes of an old submission end at the event `latest`, unless the exercise itself asks for them.
-std::uint64_t firstStrictEvent(const Assignment& assignment, const Submission& submission,
-                               std::uint64_t latest)
-{
-    const std::uint64_t played = submission.strictPreVotesFrom;
-    if (played == assignment.scenario.cluster.strictPreVotesFrom)
-        return played;
-    return played == 0 ? latest : std::min(played, latest);
-}
-
 // The Lab after the steps of the solution.
 Result<std::unique_ptr<cluster::Lab>> playSolutionSteps(const Assignment& assignment)
 {
@@ -129,43 +119,38 @@ Result<Submission> solve(const Assignment& assignment)
     return submissionOf(assignment, *lab.trace(), status.event, std::move(answers));
 }
 
+scenario::Scenario asPlayedBy(const Submission& submission, scenario::Scenario exercise)
+{
+    exercise.cluster.setCorrections(submission.corrections);
+    return exercise;
+}
+
+void continueToday(Assignment& asPlayed, const Corrections& asWritten)
+{
+    const Corrections played = asPlayed.scenario.cluster.corrections();
+    asPlayed.options.setCorrections(played.continuedAfter(asPlayed.startEvent, asWritten));
+    asPlayed.scenario.cluster.setCorrections(asWritten);
+}
+
 Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
                              const std::string& normalizedStudent)
 {
-    const bool hasStaleRounds = submission.freshRoundsFrom != 1;
-    if (hasStaleRounds)
-        exercise.cluster.freshRoundsFrom = 0;
-    const std::uint64_t asWritten =
-        std::exchange(exercise.cluster.strictPreVotesFrom, submission.strictPreVotesFrom);
-    exercise.cluster.trueRefusalsFrom = submission.trueRefusalsFrom;
-    Result<Assignment> assignment = assign(std::move(exercise), submission.student, normalizedStudent);
-    if (!assignment)
-        return assignment;
-    // A student who starts over plays under today's rules.
-    if (hasStaleRounds) {
-        assignment->scenario.cluster.freshRoundsFrom = 1;
-        assignment->options.freshRoundsFrom = assignment->startEvent + 1;
-    }
-    assignment->scenario.cluster.trueRefusalsFrom = 1;
-    if (submission.trueRefusalsFrom != 1)
-        assignment->options.trueRefusalsFrom = assignment->startEvent + 1;
-    assignment->scenario.cluster.strictPreVotesFrom = asWritten;
-    assignment->options.strictPreVotesFrom =
-        firstStrictEvent(*assignment, submission, assignment->startEvent + 1);
+    const Corrections asWritten = exercise.cluster.corrections();
+    Result<Assignment> assignment =
+        assign(asPlayedBy(submission, std::move(exercise)), submission.student, normalizedStudent);
+    if (assignment)
+        continueToday(*assignment, asWritten);
     return assignment;
 }
 
 Replay replay(const Assignment& assignment, const Submission& submission)
 {
     // The Lab acts as the student's did for as long as that ran, and continues under today's rules.
-    const std::uint64_t end =
-        std::clamp(submission.events, assignment.startEvent, assignment.startEvent + mostAttemptEvents) + 1;
+    const std::uint64_t last =
+        std::clamp(submission.events, assignment.startEvent, assignment.startEvent + mostAttemptEvents);
     Assignment asPlayed = assignment;
-    asPlayed.options.freshRoundsFrom =
-        submission.freshRoundsFrom == 0 ? end : std::min(submission.freshRoundsFrom, end);
-    asPlayed.options.strictPreVotesFrom = firstStrictEvent(assignment, submission, end);
-    asPlayed.options.trueRefusalsFrom =
-        submission.trueRefusalsFrom == 0 ? end : std::min(submission.trueRefusalsFrom, end);
+    asPlayed.options.setCorrections(
+        submission.corrections.continuedAfter(last, assignment.scenario.cluster.corrections()));
     Replay replayed{startLab(asPlayed), {}};
     cluster::Lab& lab = *replayed.lab;
     const trace::TraceStore& run = *lab.trace();

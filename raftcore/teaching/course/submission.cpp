@@ -46,9 +46,7 @@ Submission submissionOf(const Assignment& assignment, const trace::TraceStore& r
     const GoalStatus status = GoalTracker(assignment).statusAt(run, std::max(n, assignment.startEvent));
     Submission submission{
         assignment.student, studentsCopy(assignment.scenario), {}, status.event, std::move(answers)};
-    submission.freshRoundsFrom = run.header().freshRoundsFrom;
-    submission.strictPreVotesFrom = run.header().strictPreVotesFrom;
-    submission.trueRefusalsFrom = run.header().trueRefusalsFrom;
+    submission.corrections = run.header().corrections();
     run.forEach(assignment.startEvent + 1, status.event, [&submission](const trace::Event& event) {
         if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
             if (Result<cluster::Command> command = cluster::commandFromTrace(given->command))
@@ -75,9 +73,10 @@ std::string toJson(const Submission& submission)
         json.append(",").append(cluster::toJson(move.command), 1);
     }
     json.append("],\n \"events\": ").append(std::to_string(submission.events));
-    json.append(",\n \"freshRoundsFrom\": ").append(std::to_string(submission.freshRoundsFrom));
-    json.append(",\n \"strictPreVotesFrom\": ").append(std::to_string(submission.strictPreVotesFrom));
-    json.append(",\n \"trueRefusalsFrom\": ").append(std::to_string(submission.trueRefusalsFrom));
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (!old.isOnlyInRecordings)
+            json += ",\n \"" + std::string(old.member) + "\": " + std::to_string(submission.corrections[old.behavior]);
+    }
     return json.append(",\n \"exercise\": ").append(scenario::toJson(submission.exercise)).append("}\n");
 }
 
@@ -109,13 +108,13 @@ Result<Submission> submissionFromJson(std::string_view text)
         return lines->error(root, "student",
                             ErrorText::tr("should be a string of at most %1 bytes").arg(longestStudentId));
     submission.events = trace::find(root, "events")->GetUint64();
-    for (const auto& [name, out] : {std::pair("freshRoundsFrom", &submission.freshRoundsFrom),
-                                    std::pair("strictPreVotesFrom", &submission.strictPreVotesFrom),
-                                    std::pair("trueRefusalsFrom", &submission.trueRefusalsFrom)}) {
-        const Json* event = trace::find(root, name);
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (old.isOnlyInRecordings)
+            continue;
+        const Json* event = trace::find(root, old.member);
         if (event != nullptr && !event->IsUint64())
-            return invalid(name);
-        *out = event != nullptr ? event->GetUint64() : 0;
+            return invalid(old.member);
+        submission.corrections[old.behavior] = event != nullptr ? event->GetUint64() : Corrections::never;
     }
     for (const Json& answer : trace::find(root, "answers")->GetArray()) {
         if (!answer.IsNull() && !answer.IsUint())

@@ -23,14 +23,17 @@ struct Submission {
     std::vector<Move> moves;
     std::uint64_t events = 0; // the length of the run
     Answers answers;
-    std::uint64_t freshRoundsFrom = 1;    // as in trace::Header: 0 in the files of releases up to 0.3.0
-    std::uint64_t strictPreVotesFrom = 1; // likewise: 0 in the files of releases up to 0.6.0
-    std::uint64_t trueRefusalsFrom = 1;   // and up to 0.7.0
+    Corrections corrections{}; // as the student's nodes had them
 };
 
 // The exercise as the student got it. For a submission of an older release, the nodes act as they did then.
 Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
                              const std::string& normalizedStudent);
+
+// The exercise's steps must end where they ended for the student, so they are played as they were then. Once that is
+// done, continueToday() gives a student who starts over today's nodes.
+scenario::Scenario asPlayedBy(const Submission& submission, scenario::Scenario exercise);
+void continueToday(Assignment& asPlayed, const Corrections& asWritten);
 
 // The moves in a run up to event n, or up to where the goal was reached.
 Submission submissionOf(const Assignment& assignment, const trace::TraceStore& run, std::uint64_t n,

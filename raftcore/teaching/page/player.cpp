@@ -244,20 +244,14 @@ private:
         const bool resumes = attempt && lesson.exercise
             && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
                    .isEmpty();
-        // An attempt of an older release must start where the exercise's steps ended then.
-        scenario::Scenario asPlayed = lesson;
-        if (resumes) {
-            asPlayed.cluster.strictPreVotesFrom = attempt->strictPreVotesFrom;
-            asPlayed.cluster.trueRefusalsFrom = attempt->trueRefusalsFrom;
-        }
+        const scenario::Scenario asPlayed = resumes ? course::asPlayedBy(*attempt, lesson) : lesson;
         Result<StagedLesson> staged =
             stage(asPlayed, texts ? *texts : scenario::Texts(), variant, request.student());
         if (!staged)
             return staged.error();
         begin(std::move(*staged), !lesson.exercise);
         if (resumes) {
-            m_run.assignment->scenario.cluster.strictPreVotesFrom = lesson.cluster.strictPreVotesFrom;
-            m_run.assignment->scenario.cluster.trueRefusalsFrom = 1;
+            course::continueToday(*m_run.assignment, lesson.cluster.corrections());
             use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
         }
         return Value::object({{"piece", piece()}});
@@ -304,9 +298,7 @@ private:
     {
         if (m_isLesson || n < events().size() || time < m_run.lab->now()) {
             cluster::LabOptions options = optionsWithCommands();
-            options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
-            options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
-            options.trueRefusalsFrom = std::min(options.trueRefusalsFrom, n + 1);
+            options.endOldBehaviorsAfter(n);
             auto lab = watchedLab(std::move(options));
             lab->runAgain(n);
             lab->dropPlan();

@@ -12,14 +12,23 @@ namespace {
 constexpr std::string_view linkMark = "#run=";
 constexpr std::string_view linkDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-// A link's cluster has this member whenever the run depends on it. If it is missing then, a release up to 0.6.0 made
-// the link. All other links leave it out, so that the pages of those releases can still open them.
-constexpr const char* preVoteMember = "strictPreVotesFrom";
+// A link's cluster names the end of every old behavior. If it lacks one, an earlier release made it, whose nodes had
+// that behavior. The links of 0.8.0 also leave out these two, although its nodes no longer had them.
+constexpr std::array correctedWithoutSaying{OldBehavior::StaleRounds, OldBehavior::UnconfirmedRefusals};
 
-bool hasPreVoteMember(const trace::Json& file)
+bool lacks(const trace::Json& file, const OldBehaviorInfo& old)
 {
     const trace::Json* setup = trace::find(file, "cluster");
-    return setup != nullptr && trace::find(*setup, preVoteMember) != nullptr;
+    return !old.isOnlyInRecordings && (setup == nullptr || trace::find(*setup, old.member) == nullptr);
+}
+
+Corrections asPlayed(const trace::Json& file, Corrections named)
+{
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (lacks(file, old) && std::ranges::count(correctedWithoutSaying, old.behavior) == 0)
+            named[old.behavior] = Corrections::never;
+    }
+    return named;
 }
 
 // Reads values of `from` bits and writes values of `to` bits.
@@ -62,9 +71,10 @@ Result<std::string> linkTo(const LinkedRun& run)
         return json.error();
     rapidjson::Document root;
     root.CopyFrom(json->root(), root.GetAllocator());
-    if (cluster::dependsOnStrictPreVotes(linked.cluster) && !hasPreVoteMember(root))
-        root.FindMember("cluster")->value.AddMember(rapidjson::StringRef(preVoteMember), 1,
-                                                    root.GetAllocator());
+    for (const OldBehaviorInfo& old : oldBehaviors) {
+        if (lacks(root, old))
+            root.FindMember("cluster")->value.AddMember(rapidjson::StringRef(old.member), 1, root.GetAllocator());
+    }
     std::string link(linkMark);
     for (const char digit : regrouped(trace::serialized(root), 8, 6))
         link += linkDigits[static_cast<std::size_t>(digit)];
@@ -100,16 +110,15 @@ Result<LinkedRun> runOfLink(std::string_view link)
         return linkTooLarge();
     cluster::LabOptions options = read->cluster;
     const Result<trace::JsonLines> json = trace::JsonLines::parse(file);
-    const bool isOld = cluster::dependsOnStrictPreVotes(options) && json && !hasPreVoteMember(json->root());
-    if (isOld)
-        options.strictPreVotesFrom = 0;
+    if (!json)
+        return damaged;
+    options.setCorrections(asPlayed(json->root(), options.corrections()));
     cluster::Lab lab(options);
     const auto isTooLong = [&lab] { return std::max(lab.trace()->size(), lab.steps()) > mostPageEvents; };
     lab.runUntil(until->time, isTooLong);
     if (isTooLong())
         return linkTooLarge();
-    if (isOld) // After the link's end, the run continues under today's rule.
-        options.strictPreVotesFrom = lab.trace()->size() + 1;
+    options.setCorrections(options.corrections().continuedAfter(lab.trace()->size(), read->cluster.corrections()));
     return LinkedRun{std::move(options), until->time};
 }
 

@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(toString(grade.verdict), "solved");
         QVERIFY(!grade.isHandEdited);
 
-        submission->freshRoundsFrom = 1; // The same moves, handed in today.
+        submission->corrections[OldBehavior::StaleRounds] = 1; // The same moves, handed in today.
         const auto today = course::submissionFromJson(toJson(*submission));
         QCOMPARE(toString(course::grade(today->exercise, *today).verdict), "unsolved");
     }

@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(verdictOn(course::submissionOf(*assignment, *lab->trace(), lab->trace()->size())), "solved");
         QVERIFY(becomesStable(*course::startLab(*assignment)));
 
-        old->strictPreVotesFrom = 1; // The same attempt is handed in today.
+        old->corrections[OldBehavior::LenientPreVotes] = 1; // The same attempt is handed in today.
         QCOMPARE(verdictOn(*old), "unsolved");
     }
 

@@ -156,7 +156,7 @@ private Q_SLOTS:
                 course::replay(*assignment, *course::submissionFromJson(toJson(*submission))).lab;
             lab->runUntil(1s);
             QCOMPARE(repliesTo("you", *lab->trace()), expected);
-            submission->trueRefusalsFrom = 1;
+            submission->corrections[OldBehavior::UnconfirmedRefusals] = 1;
         }
     }
 };
