@@ -70,7 +70,7 @@ PARTS = ("raftcore", "ui", "app")
 CHECK_MAY_READ = {"types.h", "names.h", "packetid.h", "result.h", "fields.h", "entry.h", "message.h", "why.h",
                   "observation.h", "configuration.h"}
 # The values that the trace is made of reach it by way of raftcore/trace; the machine must not, by any way.
-CHECK_MAY_REACH = CHECK_MAY_READ | {"sealed.h", "tuning.h", "rulebook.h", "initialleader.h"}
+CHECK_MAY_REACH = CHECK_MAY_READ | {"sealed.h", "tuning.h", "rulebook.h", "initialleader.h", "oldbehaviors.h"}
 # Nor may it share a mistake with the views, so the index and the fold must not reach it either.
 DERIVED_STATE = re.compile(r"raftcore/trace/(clusterstate|fold\w*|history|leadership)\.h")
 
