@@ -16516,6 +16516,10 @@ hat Index %1 und Term %2</translation>
         <source>announced entry %1 as committed in term %2, but the entry is from an earlier term, and no leader had the right to commit it. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
         <translation>hat Eintrag %1 in Term %2 als committet gemeldet, doch der Eintrag stammt aus einem früheren Term, und kein Leader durfte ihn committen. Abbildung 2, Leader: N nur committen, wenn log[N].term der aktuelle Term ist</translation>
     </message>
+    <message>
+        <source>a node that reaches a leader tells its client what became of a write</source>
+        <translation>ein Knoten, der einen Leader erreicht, teilt seinem Client den Ausgang einer Schreibanfrage mit</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20132,6 +20136,18 @@ hat Index %1 und Term %2</translation>
         <source>stays the leader in term %1, although %2</source>
         <translation>bleibt in Term %1 Leader, statt zurückzutreten: %2</translation>
     </message>
+    <message>
+        <source>resent request</source>
+        <translation>erneut gesendete Anfrage</translation>
+    </message>
+    <message>
+        <source>call for a resend</source>
+        <translation>Bitte um erneutes Senden</translation>
+    </message>
+    <message>
+        <source>%1 · the forwarded request has not arrived</source>
+        <translation>%1 · die weitergeleitete Anfrage ist nicht angekommen</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -22173,6 +22189,26 @@ Index %2</translation>
     <message>
         <source>ignores this late message</source>
         <translation>ignoriert diese verspätete Nachricht</translation>
+    </message>
+    <message>
+        <source>a call for a resend</source>
+        <translation>eine Bitte um erneutes Senden</translation>
+    </message>
+    <message>
+        <source>%1 says that it waits for a forwarded request, which has never arrived.</source>
+        <translation>%1 meldet, dass eine weitergeleitete Anfrage noch offen ist. Sie ist nie angekommen.</translation>
+    </message>
+    <message>
+        <source>The leader knows each request by its number, so it appends only one copy.</source>
+        <translation>Der Leader erkennt jede Anfrage an ihrer Nummer und hängt deshalb nur eine Kopie an.</translation>
+    </message>
+    <message>
+        <source>The request still has no answer. Only one copy of it can take effect.</source>
+        <translation>Die Anfrage ist noch unbeantwortet. Nur eine ihrer Kopien kann wirksam werden.</translation>
+    </message>
+    <message>
+        <source>A client waits for a write of an earlier term. Only a commit in this term can decide it, so the leader appends a no-op.</source>
+        <translation>Ein Client wartet auf eine Schreibanfrage aus einem früheren Term. Nur ein Commit in diesem Term entscheidet über sie, also hängt der Leader ein No-op an.</translation>
     </message>
 </context>
 <context>
@@ -25372,8 +25408,8 @@ ab %2</translation>
         <translation>Timeout der Übergabe nach %1</translation>
     </message>
     <message>
-        <source>the request may or may not have taken effect</source>
-        <translation>ob die Anfrage wirksam wurde, ist offen</translation>
+        <source>a snapshot hides whether the request took effect</source>
+        <translation>ein Snapshot verbirgt, ob die Anfrage wirksam wurde</translation>
     </message>
     <message>
         <source>the request timed out after %1 and may still take effect</source>
@@ -27917,8 +27953,8 @@ ab %2</translation>
         <translation>Was ändert sich durch %1?</translation>
     </message>
     <message>
-        <source>Why does %1 reject writes?</source>
-        <translation>Warum lehnt %1 Schreibanfragen ab?</translation>
+        <source>Why does %1 take no writes?</source>
+        <translation>Warum nimmt %1 keine Schreibanfragen an?</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it sends on a channel.</source>

@@ -16480,6 +16480,10 @@ index %1 and term %2</source>
         <source>announced entry %1 as committed in term %2, but the entry is from an earlier term, and no leader had the right to commit it. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
         <translation>在任期 %2 宣布条目 %1 已提交，但该条目来自更早的任期，且没有任何领导者有权提交它。图 2，领导者：仅当 log[N].term 为当前任期时才提交 N</translation>
     </message>
+    <message>
+        <source>a node that reaches a leader tells its client what became of a write</source>
+        <translation>能联系到领导者的节点会把写入的结果告诉客户端</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20083,6 +20087,18 @@ index %1 and term %2</source>
         <source>stays the leader in term %1, although %2</source>
         <translation>在任期 %1 仍是领导者，尽管 %2</translation>
     </message>
+    <message>
+        <source>resent request</source>
+        <translation>重发的请求</translation>
+    </message>
+    <message>
+        <source>call for a resend</source>
+        <translation>重发要求</translation>
+    </message>
+    <message>
+        <source>%1 · the forwarded request has not arrived</source>
+        <translation>%1 · 转发的请求没有到达</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -22114,6 +22130,26 @@ index %2</source>
     <message>
         <source>ignores this late message</source>
         <translation>忽略这条迟到的消息</translation>
+    </message>
+    <message>
+        <source>a call for a resend</source>
+        <translation>重发要求</translation>
+    </message>
+    <message>
+        <source>%1 says that it waits for a forwarded request, which has never arrived.</source>
+        <translation>%1 表示仍在等待一个转发请求的结果，而该请求从未到达。</translation>
+    </message>
+    <message>
+        <source>The leader knows each request by its number, so it appends only one copy.</source>
+        <translation>领导者凭编号识别每个请求，因此只追加一份。</translation>
+    </message>
+    <message>
+        <source>The request still has no answer. Only one copy of it can take effect.</source>
+        <translation>该请求仍未得到答复。它最多只有一份能生效。</translation>
+    </message>
+    <message>
+        <source>A client waits for a write of an earlier term. Only a commit in this term can decide it, so the leader appends a no-op.</source>
+        <translation>有客户端在等待较早任期的一次写入。只有本任期的提交才能确定它的结果，因此领导者追加一个空操作条目。</translation>
     </message>
 </context>
 <context>
@@ -25283,8 +25319,8 @@ since %2</source>
         <translation>转移在 %1 后超时</translation>
     </message>
     <message>
-        <source>the request may or may not have taken effect</source>
-        <translation>无法确定请求是否已生效</translation>
+        <source>a snapshot hides whether the request took effect</source>
+        <translation>快照掩盖了请求是否已生效</translation>
     </message>
     <message>
         <source>the request timed out after %1 and may still take effect</source>
@@ -27842,8 +27878,8 @@ since %2</source>
         <translation>%1对集群有什么影响？</translation>
     </message>
     <message>
-        <source>Why does %1 reject writes?</source>
-        <translation>为什么 %1 拒绝写入？</translation>
+        <source>Why does %1 take no writes?</source>
+        <translation>为什么 %1 不接受写入？</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it sends on a channel.</source>

@@ -4,6 +4,7 @@
 #include "app/support/console.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/file.h"
+#include "raftcore/trace/observe/messages.h"
 
 #include <QByteArray>
 #include <QCoreApplication>
@@ -53,7 +54,8 @@ void Terminal::line(const QString& text)
 
 bool Terminal::isShown(const Event& event) const
 {
-    if (m_verbose)
+    const auto* sent = std::get_if<PacketSent>(&event.body);
+    if (m_verbose || (sent != nullptr && isResent(sent->msg))) // Without the resend, a lost request would seem to arrive.
         return true;
     const bool isPacket = std::holds_alternative<PacketSent>(event.body) || std::holds_alternative<PacketDelivered>(event.body)
                           || std::holds_alternative<PacketDuplicated>(event.body);

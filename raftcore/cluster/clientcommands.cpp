@@ -87,6 +87,7 @@ void ClusterCore::ask(ServerNode& node, const std::string& name, std::uint64_t s
 {
     Client& of = client(name);
     asked.client = name;
+    asked.mayCauseNoOp = m_moveReaches.empty();
     asked.serial = of.nextSerial;
     of.nextSerial += serials;
     of.keep(Client::Asked{asked, node.id()});
@@ -200,7 +201,7 @@ Result<Ok> ClusterCore::retryRequest(const command::RetryRequest& command)
 // The same request with the same serial. Outside of a session it may be done twice: that is for its client to know.
 void ClusterCore::askAgain(ServerNode& node, Client::Asked& asked)
 {
-    ++asked.tries;
+    asked.request.attempt = ++asked.tries;
     asked.node = node.id();
     asked.isOpen = true;
     asked.gaveUp = false;

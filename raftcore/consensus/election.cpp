@@ -276,11 +276,21 @@ void Raft::appendNoOp(Step& step)
     persist(step);
 }
 
-// Figure 2 has no no-op entry, but reads and membership changes, which it does not cover, need an entry of the
-// leader's term. With shortcuts on and the no-op off they wait for a client, which shows what the no-op is for.
+// Figure 2 has no no-op entry, but what it does not cover needs an entry of the leader's term: reads, membership
+// changes, and the answer to a client of an earlier leader. With shortcuts on and the no-op off they wait for a client,
+// which shows what the no-op is for.
 bool Raft::appendsNoOpOnDemand() const
 {
     return !m_options.rules.isOn(Rule::NoOpAtTermStart) && !m_options.rules.isOn(Rule::Shortcuts);
+}
+
+void Raft::demandNoOp(Time now, Effects& out)
+{
+    if (role() != Role::Leader || isStopped())
+        return;
+    Step step = beginStep(now, out);
+    demandNoOp(step);
+    finishStep(step);
 }
 
 void Raft::demandNoOp(Step& step)

@@ -59,6 +59,8 @@ struct EntriesAccepted {
     std::uint64_t round = 0;
     // Not 0: the sender lost its disk, and whatever it says counts for no majority yet. A number of its own for each start.
     std::uint64_t rejoining = 0;
+    // The numbers of forwards that the sender still waits for. Its Replica adds them, and Raft never reads them.
+    std::vector<std::uint64_t> awaited{};
     friend bool operator==(const EntriesAccepted&, const EntriesAccepted&) = default;
 };
 
@@ -71,6 +73,7 @@ struct EntriesRejected {
     Term conflictTerm;
     std::uint64_t round = 0;
     std::uint64_t rejoining = 0; // as in EntriesAccepted
+    std::vector<std::uint64_t> awaited{}; // likewise
     friend bool operator==(const EntriesRejected&, const EntriesRejected&) = default;
 };
 
@@ -111,8 +114,13 @@ struct SnapshotReceived { // the answer to a chunk; the last one is answered by 
     std::uint64_t offset = 0; // the first byte that the follower lacks
     std::uint64_t round = 0;  // the request's
     std::uint64_t rejoining = 0; // as in EntriesAccepted
+    std::vector<std::uint64_t> awaited{}; // likewise
     friend bool operator==(const SnapshotReceived&, const SnapshotReceived&) = default;
 };
+
+// What a follower answers its leader.
+template <class T>
+concept FollowerReply = requires(T reply) { reply.awaited; };
 
 // Dissertation §3.10: campaign at once; the leader asks for it. It may come late, so it says what it rests on.
 struct TimeoutNow {
@@ -146,10 +154,14 @@ struct Forward {
     Index from, to;                       // range
     ReadMode mode = ReadMode::ReadIndex;  // read
     std::string query;                    // read: as the state machine understands it
+    bool isResent = false;                // append: it was forwarded before. This only informs people.
     friend bool operator==(const Forward&, const Forward&) = default;
 };
 
 struct ForwardResult {
+    // This reason is no answer yet. The leader was reminded of a forward that it has never seen, and asks for it.
+    static constexpr std::string_view notReceived = "not-received";
+
     Term term;
     std::uint64_t request = 0;
     bool ok = false;

@@ -16,6 +16,7 @@ enum class OldBehavior : std::uint8_t {
     StaleRounds,         // RaftOptions::repeatsStaleRounds
     LenientPreVotes,     // RaftOptions::lenientPreVotes
     UnconfirmedRefusals, // ReplicaOptions::refusesUnconfirmed and RaftOptions::mixesQuorums
+    ForwardsOnce,        // An append outside a session is never resent, and a transfer refuses appends.
 };
 
 struct OldBehaviorInfo {
@@ -31,6 +32,7 @@ inline constexpr std::array oldBehaviors{
     OldBehaviorInfo{OldBehavior::StaleRounds, "freshRoundsFrom"},
     OldBehaviorInfo{OldBehavior::LenientPreVotes, "strictPreVotesFrom"},
     OldBehaviorInfo{OldBehavior::UnconfirmedRefusals, "trueRefusalsFrom"},
+    OldBehaviorInfo{OldBehavior::ForwardsOnce, "resendsFrom"},
 };
 
 // For each old behavior, the first event of a run at which the nodes no longer have it.
@@ -41,7 +43,10 @@ public:
     Corrections() { m_from.fill(always); }
 
     std::uint64_t& operator[](OldBehavior behavior) { return m_from.at(static_cast<std::size_t>(behavior)); }
-    std::uint64_t operator[](OldBehavior behavior) const { return m_from.at(static_cast<std::size_t>(behavior)); }
+    std::uint64_t operator[](OldBehavior behavior) const
+    {
+        return m_from.at(static_cast<std::size_t>(behavior));
+    }
 
     [[nodiscard]] bool isOldAt(OldBehavior behavior, std::uint64_t event) const
     {

@@ -230,6 +230,8 @@ public:
     // Another node has shown that this one once had another disk. From now on it recovers, as if it had started with
     // Restored::hasForgotten.
     void beginRecovery(Time now, Effects& out);
+    // A leader that appends no-ops only on demand appends one, unless its log has an entry of its term.
+    void demandNoOp(Time now, Effects& out);
     // What this node's no-op entries carry from now on. Raft itself never reads it.
     void setNoOpData(std::string data) { m_noOpData = std::move(data); }
     // A node that joins learns the configuration at index 0. Without it, it would not know the members before the first

@@ -3,7 +3,7 @@ raftarium_library(raftcore_node
   ENGINE
     committedlog.cpp committedlogsnapshots.cpp conditions.cpp logarchive.cpp ranges.cpp
     forwardhistory.cpp forwarding.cpp keyvaluemachine.cpp nodeevents.cpp ownresults.cpp replica.cpp
-    replicasnapshots.cpp requests.cpp sessiontable.cpp snapshotcodec.cpp
+    replicasnapshots.cpp requests.cpp resending.cpp sessiontable.cpp snapshotcodec.cpp
   SOURCES
     addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
     fragments.cpp health.cpp keepalive.cpp loghistory.cpp marks.cpp newcluster.cpp noderecorder.cpp operatorlog.cpp

@@ -34,6 +34,11 @@ bool CommittedLog::keeps(std::string_view value) const
     return m_mode == Mode::Plain || (m_mode == Mode::Store && !KeyValueMachine::isCommand(value));
 }
 
+bool CommittedLog::isValue(const ForwardedEntry& entry) const
+{
+    return isAppended(entry);
+}
+
 bool CommittedLog::wouldKeep(const ForwardedEntry& entry) const
 {
     return isAppended(entry) && keeps(entry.data);

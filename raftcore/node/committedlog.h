@@ -62,6 +62,7 @@ public:
     // applied yet counts as a value.
     Condition check(const Log& log, Index last, const AppendRequest& append) const;
 
+    bool isValue(const ForwardedEntry& entry) const; // if it takes effect
     bool wouldKeep(const ForwardedEntry& entry) const;
     std::uint64_t keptBytes() const { return m_keptBytes; }
 

@@ -78,6 +78,8 @@ Why whyOfForward(const ForwardResult& result) { return reasonOf(result); }
 void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, ReplicaHost& host)
 {
     Pending& pending = it->second;
+    Forward message;
+    message.isResent = pending.mayBeResent && pending.number != 0;
     // A leader answers a number once, so another leadership is asked under another number.
     if (pending.number == 0) {
         pending.number = it->first;
@@ -91,7 +93,8 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
     pending.leader = leader;
     pending.term = m_raft.currentTerm();
     pending.triedAt = now;
-    Forward message;
+    if (pending.firstTerm.isZero())
+        pending.firstTerm = pending.term;
     message.term = pending.term;
     message.request = pending.number;
     if (isThroughLog(pending)) {
@@ -101,7 +104,10 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
             pending.watchedSerial = pending.entries.back().serial;
             m_watched.emplace(*pending.watchedSerial, it->first);
         }
-        if (const auto* append = std::get_if<AppendRequest>(&pending.request.body)) {
+        if (pending.guard) {
+            message.prevLogIndex = pending.guard->first;
+            message.prevLogTerm = pending.guard->second;
+        } else if (const auto* append = std::get_if<AppendRequest>(&pending.request.body)) {
             message.prevLogIndex = append->prevLogIndex;
             message.prevLogTerm = append->prevLogTerm;
             // Only index 0 has term 0, and a datagram cannot say otherwise. It names another entry that no log has.
@@ -121,7 +127,10 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
         message.from = firstToFetch(it);
         message.to = range.to;
     }
-    if (isRepeatable(pending))
+    pending.remindedIn.reset();
+    if (pending.mayBeResent)
+        remindLater(now, it);
+    else if (isRepeatable(pending))
         arm(now + repeatAfter(), host);
     host.send(leader, std::move(message));
 }
@@ -130,10 +139,15 @@ void Replica::takeForwardResult(Time now, const NodeId& from, const ForwardResul
 {
     const auto again = m_numbers.find(result.request);
     const auto it = m_pending.find(again != m_numbers.end() ? again->second : result.request);
-    if (it == m_pending.end() || it->second.stage != Stage::Forwarded || it->second.leader != from
-        || it->second.number != result.request)
+    if (it == m_pending.end() || it->second.leader != from || it->second.number != result.request)
         return; // answered, given up, or never asked
-    if (std::holds_alternative<RangeRequest>(it->second.request.body))
+    // A former leader's acceptance is as good as any.
+    const bool isLateAcceptance = it->second.followsLeader && it->second.stage == Stage::Waiting && result.ok;
+    if (it->second.stage != Stage::Forwarded && !isLateAcceptance)
+        return;
+    if (result.reason == ForwardResult::notReceived)
+        resendAsAsked(now, it, result, host);
+    else if (std::holds_alternative<RangeRequest>(it->second.request.body))
         rangeAnswered(now, it, result, host);
     else if (result.ok && result.reason == resultTooLarge && !m_raft.options().legacyBehavior)
         awaitOwnResult(it, result, host);
@@ -150,15 +164,21 @@ void Replica::forwardRefused(Time now, PendingMap::iterator it, const ForwardRes
     // Certainly not done: another leader may be asked, once one is known.
     const bool isElsewhere = std::holds_alternative<why::NotLeader>(why)
         || std::holds_alternative<why::LeaderChanged>(why)
-        || (std::holds_alternative<why::Overwritten>(why) && isRepeatable(pending));
+        || (std::holds_alternative<why::Overwritten>(why) && (isRepeatable(pending) || pending.followsLeader));
     if (!result.unknown && isElsewhere) {
         waitAgain(it);
         return dispatch(now, host);
     }
+    if (pending.followsLeader && !result.unknown && std::holds_alternative<why::Transferring>(why))
+        return askAnyLeaderAgain(it); // A leader of an earlier release does not let the batch wait.
+    if (pending.followsLeader && result.unknown && std::holds_alternative<why::TimedOut>(why))
+        return; // This node's own log may still tell.
     if (const auto* moved = std::get_if<why::LogMoved>(&why); moved != nullptr && isConditional(pending))
         return refuseAsMoved(it, moved->lastIndex, moved->lastTerm, result.mode && !result.unknown, host);
-    reject(it, why, result.unknown && changesState(pending) ? RequestRejected::Class::OutcomeUnknown
-                                                            : RequestRejected::Class::Refused, host);
+    if (result.unknown && changesState(pending))
+        reject(it, why, RequestRejected::Class::OutcomeUnknown, host);
+    else
+        refuse(it, why, host);
 }
 
 void Replica::forwardAccepted(PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host)
@@ -237,7 +257,7 @@ void Replica::takeForward(Time now, const ForwardHistory::Sender& from, Incarnat
     if (isAppend && m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
         return; // it does not know which terms it led
     if (isAppend) {
-        switch (m_forwards.meet(from, incarnation, message.request)) {
+        switch (m_forwards.meet(from, incarnation, message.request, !m_raft.options().has(OldBehavior::ForwardsOnce))) {
         case ForwardHistory::Standing::New:
             break;
         case ForwardHistory::Standing::Answered:
@@ -261,7 +281,7 @@ void Replica::takeForward(Time now, const ForwardHistory::Sender& from, Incarnat
 void Replica::reply(const Origin& origin, ForwardResult result, bool remember, ReplicaHost& host)
 {
     if (remember)
-        m_forwards.setAnswer(origin.sender, origin.incarnation, result);
+        m_forwards.setAnswer(origin.sender, origin.incarnation, result, m_round);
     host.send(origin.sender.node, std::move(result));
 }
 

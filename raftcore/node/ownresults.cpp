@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-// A result that does not fit a datagram never travels. The node that forwarded the request applies the same entries as
-// the leader, so its own state machine gives the same result. For a read, the leader names the index at which it would
-// have answered, and any state from there on is recent enough (dissertation §6.4).
+// The leader's reply may get lost, and a result that does not fit a datagram never travels. The node that forwarded the
+// request applies the same entries as the leader, so its own state machine gives the same result. For a read, the leader
+// names the index at which it would have answered, and any state from there on is recent enough (dissertation §6.4).
 #include "raftcore/node/replica.h"
 
 namespace raft {
@@ -35,11 +35,16 @@ void Replica::noteOwnResult(Index index, const Entry& entry, const std::string& 
     for (auto watched = first; watched != last;) {
         const auto it = m_pending.find((watched++)->second); // accepting it erases it
         Pending& pending = it->second;
-        if (pending.stage != Stage::Forwarded || pending.term != entry.term
-            || pending.request.client != entry.client)
+        if (pending.followsLeader) {
+            if (index + entry.more != pending.copyAt || entry.term != pending.copyTerm)
+                continue;
+        } else if (pending.stage != Stage::Forwarded || pending.term != entry.term
+                   || pending.request.client != entry.client) {
             continue;
+        }
         pending.ownResults[index] = text;
-        if (index == pending.doneAt || (m_options.hasUniqueSerials && entry.more == 0))
+        const bool isCertainlyOwn = pending.followsLeader || m_options.hasUniqueSerials;
+        if (index == pending.doneAt || (isCertainlyOwn && entry.more == 0))
             acceptFromOwnResults(it, index, host);
     }
 }
@@ -50,6 +55,8 @@ void Replica::acceptFromOwnResults(PendingMap::iterator it, Index last, ReplicaH
     const Pending& pending = it->second;
     ForwardResult result;
     result.lastIndex = last;
+    if (pending.followsLeader && last == pending.copyAt) // It may be the copy of an earlier try.
+        result.numbers = {pending.copyTerm.value()};
     for (std::size_t left = pending.entries.size(); left > 0; --left) {
         const auto own = pending.ownResults.find(Index(last.value() + 1 - left));
         if (own == pending.ownResults.end())

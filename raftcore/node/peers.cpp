@@ -162,7 +162,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     if (link.history && (!fits(to, link) || canVouchFor(link)))
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
-    disks.keepsEntries = true;
+    disks.keepsEntries = disks.takesReminders = true;
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
         disks.past = m_roster.history().pastUpTo(*link.provesAfter);

@@ -119,6 +119,7 @@ private:
         std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
         bool declines = false;
         bool keepsEntries = false;
+        bool takesReminders = false;
         bool knewFormerDisk = false; // of this node
         std::optional<Term> provesAfter{};
         bool wasUnproven = false;                 // at the last tick

@@ -191,7 +191,7 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
 void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
 {
     wire::Disks refusal;
-    refusal.refuses = refusal.keepsEntries = true;
+    refusal.refuses = refusal.keepsEntries = refusal.takesReminders = true;
     refusal.asks = asks;
     if (m_codec.encodeAny(envelopeTo(peer, 0), refusal, m_datagram))
         m_node.io.send(m_datagram, address);
@@ -289,6 +289,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
         link.keepsEntries = disks.keepsEntries;
+        link.takesReminders = disks.takesReminders;
         link.provesAfter = disks.provesAfter;
         link.knewFormerDisk =
             disks.seen && (disks.seen->disk != m_roster.own().disk || !disks.seen->formerDisks.empty());
@@ -405,8 +406,10 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         return m_node.host.failed(OperatorLog::strayEntries(envelope.src, *lost));
     storeChanges(
         now); // The file must name the cluster and the sender before it holds their entries or a vote.
-    if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm())
+    if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm()) {
         m_leaderHeardAt = now;
+        m_node.replica.allowReminders(link.takesReminders);
+    }
     if (m_node.recorder.isOn())
         m_node.recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
     // After a forced recovery, a follower may have committed more than its leader holds. Raft would ignore its replies for good, and

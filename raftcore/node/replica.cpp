@@ -32,7 +32,9 @@ Replica::Replica(const Replica& other)
       m_awaited(other.m_awaited), m_inSession(other.m_inSession), m_watched(other.m_watched), m_lateReads(other.m_lateReads),
       m_numbers(other.m_numbers), m_repeatable(other.m_repeatable),
       m_leader(other.m_leader), m_leaderTerm(other.m_leaderTerm), m_heardFrom(other.m_heardFrom), m_heardAt(other.m_heardAt), m_armed(other.m_armed), m_forwards(other.m_forwards),
-      m_committed(other.m_committed), m_holdsAppends(other.m_holdsAppends), m_assumedTerm(other.m_assumedTerm)
+      m_committed(other.m_committed), m_holdsAppends(other.m_holdsAppends), m_assumedTerm(other.m_assumedTerm),
+      m_appliedTerm(other.m_appliedTerm), m_reminders(other.m_reminders), m_allowsReminders(other.m_allowsReminders),
+      m_remindedAt(other.m_remindedAt), m_guardedIn(other.m_guardedIn), m_round(other.m_round)
 {
 }
 
@@ -69,6 +71,12 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
                 takeForwardResult(now, from, body, host);
             else
                 feed(now, Receive{from, body}, host);
+            if constexpr (FollowerReply<Body>) {
+                if (!body.awaited.empty() && body.term == m_raft.currentTerm())
+                    takeReminder(now, {from, std::string(senderDisk)}, senderIncarnation, body.round, body.awaited, host);
+            } else if constexpr (std::is_same_v<Body, AppendEntries> || std::is_same_v<Body, InstallSnapshot>) {
+                resendUnreminded(now, host);
+            }
         },
         message);
     m_replacedLog = Log();
@@ -129,11 +137,13 @@ void Replica::feed(Time now, const Input& input, ReplicaHost& host)
     // Before it lost its disk, this node may have led any term up to the one in which it is readmitted.
     if (m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
         m_termAtStart = m_raft.currentTerm();
-    if (m_repeatable > 0)
+    if (!m_pending.empty())
         askNewLeader();
     // A leader may have been found, lost or replaced: what waits for one is looked at again.
     if (!m_waiting.empty())
         dispatch(now, host);
+    if (m_raft.role() == Role::Leader && needsNoOp())
+        appendNoOp(now, host);
 }
 
 void Replica::carryOut(ReplicaHost& host)
@@ -144,7 +154,11 @@ void Replica::carryOut(ReplicaHost& host)
     for (Effect& effect : effects) {
         std::visit(
             Overloaded{
-                [&](Send& send) { host.send(send.to, toMessage(std::move(send.message))); },
+                [&](Send& each) { send(std::move(each), host); },
+                [&](EntryAppended& appended) {
+                    noteCopy(appended);
+                    host.observe(appended);
+                },
                 [&](Persist& persist) {
                     if (persist.snapshot)
                         persist.snapshot = m_raft.snapshot(); // restore() may just have amended it
@@ -177,9 +191,18 @@ void Replica::carryOut(ReplicaHost& host)
     m_effects = std::move(effects);
 }
 
+void Replica::send(Send sent, ReplicaHost& host)
+{
+    std::visit(Overloaded{[&](FollowerReply auto& reply) { reply.awaited = reminderFor(sent.to, reply.term, reply.round); },
+                          [&](AppendEntries& request) { m_round = request.round; }, [](auto&) {}},
+               sent.message);
+    host.send(sent.to, toMessage(std::move(sent.message)));
+}
+
 void Replica::apply(Index index, const Entry& entry, ReplicaHost& host)
 {
     m_applied = index;
+    const bool beginsTerm = std::exchange(m_appliedTerm, entry.term) < entry.term;
     ApplyResult result;
     auto standing = SessionTable::Standing::New;
     if (entry.type == EntryType::Command && entry.session.isZero())
@@ -194,6 +217,8 @@ void Replica::apply(Index index, const Entry& entry, ReplicaHost& host)
         settleSession(entry.term, entry, standing, host);
     if (!m_watched.empty())
         noteOwnResult(index, entry, result.text, host);
+    if (beginsTerm)
+        refuseOverwritten(host);
     if (entry.more == 0)
         answerLateReads(host);
 }
@@ -225,6 +250,8 @@ void Replica::proposalAppended(const ProposalAppended& appended)
     pending.first = appended.first;
     pending.last = appended.last;
     pending.term = appended.term;
+    if (pending.firstTerm.isZero())
+        pending.firstTerm = appended.term;
     pending.awaits = appended.first;
     m_awaited.emplace(appended.first, appended.request);
 }

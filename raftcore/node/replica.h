@@ -6,6 +6,7 @@
 #include "raftcore/node/replicahost.h"
 #include "raftcore/node/sessiontable.h"
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <string_view>
@@ -21,8 +22,8 @@ struct ReplicaOptions {
     std::uint64_t maxSessions = 1'000;  // of the whole cluster; what a RegisterRequest without a limit asks for
     // Of the data in a batch or query, for a host that splits messages; see allowLargeBatches(). 0 = one datagram.
     std::size_t maxBatchBytes = 0;
-    // No client uses a serial twice outside a session. A forwarded batch that is applied here is then answered even if
-    // the leader's reply is lost.
+    // No client uses a serial twice outside a session. A read that goes through the log is then answered from this
+    // node's own log if the leader's reply is lost, as an append always is.
     bool hasUniqueSerials = false;
     // A leader appends no client's entry before it knows of a commit. It needs Rule::NoOpAtTermStart.
     bool waitsForFirstCommit = false;
@@ -45,11 +46,9 @@ struct ReplicaOptions {
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
 // fed one input at a time and is a copyable value: a copy is a checkpoint, and goes on with any host.
 //
-// Any node takes any request. The leader appends; the others pass it on to the leader they believe in. What may be
-// done twice without harm, because it changes nothing or belongs to a client's session, is asked again until the
-// request times out: of the same leader now and then, of a new one at once. Anything else is passed on once, since
-// a second time could append it twice. A request is accepted only after its entries were applied here or at the
-// leader.
+// Any node takes any request. The leader appends; the others pass it on to the leader they believe in. It asks again
+// until the request has its answer or times out, and no batch takes effect twice (resending.cpp). A request is accepted
+// only after its entries were applied here or at the leader.
 //
 // The client sessions (dissertation §6.3) are a part of the replicated state, beside the state machine's.
 class Replica {
@@ -85,6 +84,7 @@ public:
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
+    void allowReminders(bool areAllowed) { m_allowsReminders = areAllowed; } // whether the leader's release reads them
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void end(OldBehavior behavior)
     {
@@ -146,12 +146,26 @@ private:
         std::map<Index, std::string> ownResults;    // what this node's machine said to its entries
         Index doneAt;                               // the leader's last index for it, if the result was too large; a range's end
         ReadMode confirmedBy = ReadMode::ReadIndex; // how the leader then confirmed a read
+
+        // The rest is for resending.cpp.
+        bool mayBeResent = false;   // It goes through the log, and came after OldBehavior::ForwardsOnce had ended.
+        bool followsLeader = false; // It is also a write of this node's user, which must not end as unknown.
+        Time remindAt{};
+        std::optional<std::uint64_t> remindedIn; // the round of the first reminder since it was sent
+        Term firstTerm;                          // in which it was tried
+        Term earlierTerm;                        // of the latest try that got no answer before the leader changed
+        Index copyAt;                            // where its last entry was seen in this node's log …
+        Term copyTerm;                           // … with this term
+        std::optional<std::pair<Index, Term>> guard; // the condition that this node has added to the present try
+        bool isHidden = false;        // A snapshot may hold the present try.
+        bool awaitsCertainty = false; // It was refused while an earlier try was in doubt.
     };
     using PendingMap = std::map<RequestId, Pending>;
 
     void feed(Time now, const Input& input, ReplicaHost& host);
     void run(Time now, const Input& input, ReplicaHost& host);
     void carryOut(ReplicaHost& host);
+    void send(Send sent, ReplicaHost& host);
     void apply(Index index, const Entry& entry, ReplicaHost& host);
     ApplyResult applyInSession(Index index, const Entry& entry, SessionTable::Standing& standing);
     void makeSnapshot(const MakeSnapshot& make, ReplicaHost& host);
@@ -174,6 +188,7 @@ private:
     void enter(Time now, Pending pending, ReplicaHost& host);
     void arm(Time deadline, ReplicaHost& host);
     static bool isThroughLog(const Pending& pending);
+    static bool isAdministrative(const Pending& pending);
     static bool changesState(const Pending& pending);
     static bool isRepeatable(const Pending& pending);
     Duration repeatAfter() const { return m_raft.options().electionTimeoutMax; }
@@ -181,6 +196,7 @@ private:
     void askNewLeader();
     void askAgain(Time now, ReplicaHost& host);
     void waitAgain(PendingMap::iterator it);
+    void askAnyLeaderAgain(PendingMap::iterator it);
     void dispatch(Time now, ReplicaHost& host);
     void propose(Time now, const std::vector<RequestId>& ids, ReplicaHost& host);
     void proposalRefused(const ProposalRefused& refused, ReplicaHost& host);
@@ -195,6 +211,31 @@ private:
     void acceptFromOwnResults(PendingMap::iterator it, Index last, ReplicaHost& host);
     void answerLateReads(ReplicaHost& host);
     void giveUp(PendingMap::iterator it, Time now, ReplicaHost& host);
+
+    // resending.cpp
+    Duration remindAfter() const;
+    void remindLater(Time now, PendingMap::iterator it);
+    PendingMap::iterator nextUnconfirmed(Time now, Time dueBy);
+    std::vector<RequestId> reminderFor(const NodeId& to, Term term, std::uint64_t round);
+    void resendAsAsked(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
+    void resendUnreminded(Time now, ReplicaHost& host);
+    void takeReminder(Time now, const ForwardHistory::Sender& from, Incarnation incarnation, std::uint64_t round,
+                      const std::vector<RequestId>& awaited, ReplicaHost& host);
+    bool isWithPresentLeader(const Pending& pending) const;
+    bool isInDoubt(const Pending& pending) const;
+    static bool isCopy(const Pending& pending, const Entry& entry);
+    void noteCopy(const EntryAppended& appended);
+    bool holdsCopy(const Pending& pending) const;
+    void leaveInDoubt(PendingMap::iterator it);
+    bool mayGuard(const Pending& pending) const;
+    bool knowsLeadersPast() const;
+    bool isTooFarAhead(const Pending& pending) const;
+    bool mayTry(const Pending& pending) const;
+    void guardIfNeeded(Pending& pending);
+    bool needsNoOp() const;
+    void appendNoOp(Time now, ReplicaHost& host);
+    void refuseOverwritten(ReplicaHost& host);
+    void noteHidden(Term snapshotTerm);
 
     // ranges.cpp
     Index readableIndex() const { return std::max(m_applied, m_raft.log().baseIndex()); }
@@ -246,6 +287,14 @@ private:
     CommittedLog m_committed;
     bool m_holdsAppends = false;
     Term m_assumedTerm; // which this node has led from its start, so no earlier incarnation has
+
+    // For resending.cpp.
+    Term m_appliedTerm;
+    std::deque<std::pair<Time, RequestId>> m_reminders; // by Pending::remindAt; some may be outdated
+    bool m_allowsReminders = true;
+    Time m_remindedAt{};       // when a reply could last carry a reminder
+    Term m_guardedIn;          // A batch has been sent with a guard in this term.
+    std::uint64_t m_round = 0; // of the last AppendEntries that this node sent
 
     // For an embedded node that receives a snapshot.
     Log m_replacedLog;

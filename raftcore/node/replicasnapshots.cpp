@@ -52,10 +52,14 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
         rescueKeptEntries(std::move(former), std::move(formerSessions), snapshot);
     else if (SnapshotPtr amended = m_committed.rescueFromOwnLog(m_raft.log()))
         m_raft.amendSnapshot(std::move(amended));
+    noteHidden(snapshot.term);
     m_applied = snapshot.index;
+    m_appliedTerm = snapshot.term;
     answerLateReads(host);
-    for (auto it = m_pending.begin(); isEmbedded() && it != m_pending.end();)
-        acceptIfDone(it++, host);
+    for (auto it = m_pending.begin(); it != m_pending.end();) {
+        if (const auto each = it++; isEmbedded() || each->second.followsLeader)
+            acceptIfDone(each, host);
+    }
     while (!m_awaited.empty() && m_awaited.begin()->first <= m_applied) {
         const auto [index, id] = *m_awaited.begin();
         m_awaited.erase(m_awaited.begin());
@@ -68,6 +72,7 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
         else
             reject(it, why::TimedOut{}, RequestRejected::Class::OutcomeUnknown, host);
     }
+    refuseOverwritten(host);
 }
 
 // The snapshot has replaced the log, in which there may have been kept entries that were not applied yet. If the leader

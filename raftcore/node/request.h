@@ -45,6 +45,11 @@ struct ClientRequest {
     // Of the request. The k-th entry of a batch has the serial `serial + k`: a client's next request begins behind.
     std::uint64_t serial = 0;
     std::variant<AppendRequest, RangeRequest, ReadRequest, RegisterRequest, CloseRequest> body;
+    // How often the client has sent this serial before. Outside a session, each attempt is a batch of its own, and a
+    // node that finds one in its log must not take it for another.
+    std::uint64_t attempt = 0;
+    // False for the moves of Break it, in which the logs must hold nothing but what the player has written.
+    bool mayCauseNoOp = true;
     friend bool operator==(const ClientRequest&, const ClientRequest&) = default;
 };
 

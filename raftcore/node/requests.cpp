@@ -130,10 +130,14 @@ std::vector<ForwardedEntry> Replica::entriesOf(const ClientRequest& request) con
     std::visit(Overloaded{
                    [&](const AppendRequest& append) {
                        std::uint64_t serial = append.sessionSerial != 0 ? append.sessionSerial : request.serial;
+                       std::uint64_t acknowledged = append.acknowledged;
+                       // Outside a session, that field is free to tell a client's attempts apart.
+                       if (append.session.isZero() && request.attempt > 0 && !m_raft.options().has(OldBehavior::ForwardsOnce))
+                           acknowledged = CommittedLog::queryMark + request.attempt;
                        entries.reserve(append.entries.size());
                        for (const std::string& data : append.entries)
                            entries.push_back(ForwardedEntry{EntryType::Command, request.client, serial++,
-                                                            append.session, append.acknowledged, data});
+                                                            append.session, acknowledged, data});
                    },
                    [&](const ReadRequest& read) {
                        if (read.mode != ReadMode::Log)
@@ -168,6 +172,10 @@ void Replica::enter(Time now, Pending pending, ReplicaHost& host)
 {
     pending.askedAt = now;
     pending.deadline = now + m_options.requestTimeout;
+    pending.mayBeResent = isThroughLog(pending) && !m_raft.options().has(OldBehavior::ForwardsOnce);
+    // Closing a session twice does no harm, and the Administrator asks the next leader itself.
+    pending.followsLeader = pending.mayBeResent && !pending.origin && changesState(pending) && !isAdministrative(pending)
+        && !std::holds_alternative<CloseRequest>(pending.request.body);
     const RequestId id = ++m_lastRequest;
     arm(pending.deadline, host);
     if (isRepeatable(pending))
@@ -187,6 +195,11 @@ void Replica::arm(Time deadline, ReplicaHost& host)
 }
 
 bool Replica::isThroughLog(const Pending& pending) { return !pending.entries.empty(); }
+
+bool Replica::isAdministrative(const Pending& pending)
+{
+    return isThroughLog(pending) && pending.entries.front().client.starts_with(adminClientPrefix);
+}
 
 // Whether it could have an effect later, when nobody knows what became of it.
 bool Replica::changesState(const Pending& pending)
@@ -216,6 +229,7 @@ void Replica::dispatch(Time now, ReplicaHost& host)
 {
     const bool leads = m_raft.role() == Role::Leader;
     const std::optional<NodeId> leader = m_raft.leader();
+    const bool isTransferring = m_raft.transferTarget().has_value();
     std::vector<RequestId> proposals;
     std::vector<Read> reads;
     const std::vector<RequestId> waiting = std::exchange(m_waiting, {});
@@ -235,7 +249,14 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             answerRange(it, host);
         } else if (m_committed.mode() == CommittedLog::Mode::Plain && isQuery(pending.request, pending.entries)) {
             refuse(it, noStateToQuery(), host); // The node that took it did not know that yet.
-        } else if (m_holdsAppends && isThroughLog(pending) && !pending.entries.front().client.starts_with(adminClientPrefix)) {
+        } else if (m_holdsAppends && isThroughLog(pending) && !isAdministrative(pending)) {
+            m_waiting.push_back(id);
+        } else if (isTransferring && pending.mayBeResent && !isAdministrative(pending)) {
+            m_waiting.push_back(id); // for the new leader, or for this one if the transfer fails
+        } else if (pending.followsLeader && !isRepeatable(pending) && pending.mayBeDone && !isInDoubt(pending)) {
+            // Only a snapshot can hold it now, and no wait will tell.
+            reject(it, why::TimedOut{}, RequestRejected::Class::OutcomeUnknown, host);
+        } else if (pending.followsLeader && !mayTry(pending)) {
             m_waiting.push_back(id);
         } else if (leads && isThroughLog(pending) && m_options.waitsForFirstCommit && m_raft.commitIndex().isZero()) {
             m_waiting.push_back(id);
@@ -253,10 +274,12 @@ void Replica::dispatch(Time now, ReplicaHost& host)
         } else if (leader && isHeard(*leader, now) && (pending.leader != *leader || pending.term != m_raft.currentTerm())) {
             // The leader may be of a release that takes no fragments.
             const bool mustFit = m_options.maxBatchBytes != 0 && !m_raft.allowsLargeBatches();
-            if (std::optional<Why> why = mustFit ? reasonOfSize(pending.request, false) : std::nullopt)
+            if (std::optional<Why> why = mustFit ? reasonOfSize(pending.request, false) : std::nullopt) {
                 refuse(it, std::move(*why), host);
-            else
+            } else {
+                guardIfNeeded(pending);
                 forward(now, it, *leader, host);
+            }
         } else {
             m_waiting.push_back(id);
         }
@@ -281,7 +304,7 @@ void Replica::propose(Time now, const std::vector<RequestId>& ids, ReplicaHost& 
             proposal.prevLogIndex = append->prevLogIndex;
             proposal.prevLogTerm = append->prevLogTerm;
         }
-        if (isRepeatable(pending) || !pending.session.isZero())
+        if (isRepeatable(pending) || !pending.session.isZero() || pending.watchedSerial)
             proposal.entries = pending.entries;
         else
             proposal.entries = std::exchange(pending.entries, {});
@@ -308,7 +331,17 @@ bool Replica::isHeard(const NodeId& leader, Time now) const
 void Replica::waitAgain(PendingMap::iterator it)
 {
     it->second.stage = Stage::Waiting;
+    it->second.guard.reset();
+    it->second.isHidden = false;
     m_waiting.push_back(it->first);
+}
+
+// Like waitAgain(), but the leader that was asked last may be asked once more.
+void Replica::askAnyLeaderAgain(PendingMap::iterator it)
+{
+    it->second.leader = {};
+    it->second.isConfirmed = false;
+    waitAgain(it);
 }
 
 // Another leader, or a new term of the same one: what the one before was asked for may never be answered.
@@ -322,21 +355,26 @@ void Replica::askNewLeader()
     for (auto it = m_pending.begin(); it != m_pending.end(); ++it) {
         Pending& pending = it->second;
         const bool isTried = pending.stage == Stage::Forwarded || pending.stage == Stage::Appended;
-        if (!isTried || !isRepeatable(pending) || (pending.leader == m_leader && pending.term == m_leaderTerm))
+        if (!isTried || (pending.leader == m_leader && pending.term == m_leaderTerm))
             continue;
-        pending.mayBeDone = true;
-        waitAgain(it);
+        // A deposed leader waits for the fate of its own entry, and tells its client if that was overwritten.
+        if (pending.followsLeader && (pending.stage == Stage::Forwarded || isRepeatable(pending))) {
+            leaveInDoubt(it);
+        } else if (isRepeatable(pending)) {
+            pending.mayBeDone = true;
+            waitAgain(it);
+        }
     }
 }
 
-// A datagram may have been lost on the way there or back: the leader knows a number that comes again.
+// A read or its answer may have been lost. The leader does not remember reads, so no reminder can tell.
 void Replica::askAgain(Time now, ReplicaHost& host)
 {
     if (m_repeatable == 0)
         return;
     for (auto it = m_pending.begin(); it != m_pending.end(); ++it) {
         Pending& pending = it->second;
-        if (pending.stage != Stage::Forwarded || !isRepeatable(pending))
+        if (pending.stage != Stage::Forwarded || !isRepeatable(pending) || pending.mayBeResent)
             continue;
         if (now - pending.triedAt >= repeatAfter())
             forward(now, it, pending.leader, host);
@@ -403,7 +441,7 @@ void Replica::accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaH
 void Replica::reject(PendingMap::iterator it, Why reason, RequestRejected::Class kind, ReplicaHost& host)
 {
     const Pending pending = take(it);
-    if (pending.mayBeDone && changesState(pending))
+    if ((pending.mayBeDone || isInDoubt(pending)) && changesState(pending))
         kind = RequestRejected::Class::OutcomeUnknown;
     if (!pending.origin)
         return host.answer(pending.request.client, pending.request.serial, RequestRejected{std::move(reason), kind});
@@ -421,6 +459,11 @@ void Replica::reject(PendingMap::iterator it, Why reason, RequestRejected::Class
 
 void Replica::refuse(PendingMap::iterator it, Why reason, ReplicaHost& host)
 {
+    // The refusal is of one try. It says nothing about an earlier one, and the client has not asked for a guard.
+    if (isInDoubt(it->second) || it->second.guard) {
+        it->second.awaitsCertainty = true;
+        return askAnyLeaderAgain(it);
+    }
     reject(it, std::move(reason), RequestRejected::Class::Refused, host);
 }
 
@@ -428,12 +471,15 @@ void Replica::giveUp(PendingMap::iterator it, Time now, ReplicaHost& host)
 {
     const Pending& pending = it->second;
     const Duration waited = now - pending.askedAt;
-    if (pending.stage == Stage::Confirming || (pending.stage == Stage::Waiting && pending.isConfirmed))
-        return refuse(it, why::TimedOut{waited}, host);
-    if (pending.stage == Stage::Waiting)
-        return refuse(it, why::NoLeader{waited}, host);
-    reject(it, why::TimedOut{waited},
-           changesState(pending) ? RequestRejected::Class::OutcomeUnknown : RequestRejected::Class::Refused, host);
+    const bool isTried = pending.stage != Stage::Waiting && pending.stage != Stage::Confirming;
+    const bool mayBeDone = isInDoubt(pending) || (pending.followsLeader && pending.mayBeDone);
+    Why reason = why::TimedOut{waited};
+    if (pending.stage == Stage::Waiting && !pending.isConfirmed && !mayBeDone) {
+        const std::optional<NodeId> target = pending.mayBeResent ? m_raft.transferTarget() : std::nullopt;
+        reason = target ? Why(why::Transferring{*target}) : Why(why::NoLeader{waited});
+    }
+    reject(it, std::move(reason),
+           isTried && changesState(pending) ? RequestRejected::Class::OutcomeUnknown : RequestRejected::Class::Refused, host);
 }
 
 void Replica::expireRequests(Time now, ReplicaHost& host)
@@ -453,11 +499,12 @@ void Replica::abandonRequests(ReplicaHost& host)
     m_watched.clear();
     m_lateReads.clear();
     m_numbers.clear();
+    m_reminders.clear();
     const PendingMap pending = std::exchange(m_pending, {});
     for (const auto& [id, request] : pending) {
         if (request.origin)
             continue; // the node that passed it on finds out by itself
-        const bool mayBeDone = changesState(request) && (request.stage != Stage::Waiting || request.mayBeDone);
+        const bool mayBeDone = changesState(request) && (request.stage != Stage::Waiting || request.mayBeDone || isInDoubt(request));
         host.answer(request.request.client, request.request.serial,
                     RequestRejected{why::NodeStopped{}, mayBeDone ? RequestRejected::Class::OutcomeUnknown
                                                                   : RequestRejected::Class::Refused});

@@ -20,6 +20,9 @@ constexpr std::int64_t unzigzag(std::uint64_t value)
 constexpr std::uint8_t entryReference = 0; // else 1 + the entry's type …
 constexpr std::uint8_t inSession = 0x80;   // … and this bit, when `session` and `acknowledged` follow
 constexpr std::uint8_t withSource = 0x80;  // added to an event's kind when a source line follows its node
+// The event hash covers these bytes, so the fields that were added later take no room where they are unset.
+constexpr std::uint8_t resent = 0x80;              // added to a forward's operation
+constexpr std::uint64_t withReminder = UINT64_MAX; // stands for `rejoining`, which then follows with `awaited`
 
 } // namespace
 
@@ -116,6 +119,21 @@ void BinaryEncoder::put(const T& value)
         put(value.leader);
         if (value.rejoining != 0)
             put(value.rejoining);
+    } else if constexpr (FollowerReply<T>) {
+        if (value.awaited.empty() && value.rejoining != withReminder)
+            return putFields(value);
+        T head = value;
+        head.rejoining = withReminder;
+        putFields(head);
+        put(value.rejoining);
+        put(value.awaited);
+    } else if constexpr (std::is_same_v<T, Forward>) {
+        visitFields(value, [&](std::string_view, const auto& member) {
+            if constexpr (std::is_same_v<decltype(member), const ForwardOp&>)
+                m_out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(member) | (value.isResent ? resent : 0U)));
+            else
+                put(member);
+        });
     } else if constexpr (std::is_same_v<T, AdminGiven>) {
         putFields(value);
         if (value.what == DataCenters::word)
@@ -291,7 +309,25 @@ void BinaryDecoder::take(T& value)
     } else if constexpr (std::is_same_v<T, AppendEntries>) {
         takeFields(value);
         take(value.entries);
-    } else if constexpr (AnyRequested<T> || AnyForward<T>) {
+    } else if constexpr (FollowerReply<T>) {
+        takeFields(value);
+        value.awaited.clear();
+        if (value.rejoining == withReminder) {
+            take(value.rejoining);
+            take(value.awaited);
+        }
+    } else if constexpr (AnyForward<T>) {
+        value = T(); // not all fields follow
+        visitFields(value, [&](std::string_view, auto& member) {
+            if constexpr (std::is_same_v<decltype(member), ForwardOp&>) {
+                const unsigned operation = byte();
+                member = static_cast<ForwardOp>(operation & ~unsigned{resent});
+                value.isResent = (operation & resent) != 0;
+            } else {
+                take(member);
+            }
+        });
+    } else if constexpr (AnyRequested<T>) {
         value = T(); // not all fields follow
         takeFields(value);
     } else {

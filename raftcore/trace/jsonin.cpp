@@ -208,6 +208,9 @@ void JsonIn::object(const Json& json, Message& out)
         forwardResult(json, out.emplace<ForwardResult>());
     else
         later("the message " + trace::quoted(type));
+    std::visit(Overloaded{[&](FollowerReply auto& reply) { member(json, "numbers", reply.awaited); },
+                          [&](Forward& forward) { member(json, "resent", forward.isResent); }, [](auto&) {}},
+               out);
 }
 
 void JsonIn::chunk(const Json& json, InstallSnapshot& out)

@@ -226,12 +226,33 @@ void JsonOut::messageMembers(const EntriesAccepted& m)
 {
     appendResult(m.term, true, m.prevLogIndex, m.matchIndex, Index(), Term(), m.round);
     memberIfAny("rejoining", m.rejoining);
+    reminder(m.awaited);
+}
+
+void JsonOut::messageMembers(const SnapshotReceived& m)
+{
+    messageMembers<SnapshotReceived>(m);
+    reminder(m.awaited);
+}
+
+void JsonOut::reminder(const std::vector<std::uint64_t>& awaited)
+{
+    if (!awaited.empty())
+        member("numbers", awaited);
+}
+
+void JsonOut::messageMembers(const Forward& m)
+{
+    messageMembers<Forward>(m);
+    if (m.isResent)
+        member("resent", true);
 }
 
 void JsonOut::messageMembers(const EntriesRejected& m)
 {
     appendResult(m.term, false, m.prevLogIndex, Index(), m.conflictIndex, m.conflictTerm, m.round);
     memberIfAny("rejoining", m.rejoining);
+    reminder(m.awaited);
 }
 
 void JsonOut::appendResult(Term term, bool success, Index prev, Index match, Index conflict, Term conflictTerm,

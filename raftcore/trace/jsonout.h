@@ -187,6 +187,9 @@ private:
     void messageMembers(const EntriesRejected& m);
     void appendResult(Term term, bool success, Index prev, Index match, Index conflict, Term conflictTerm,
                       std::uint64_t round);
+    void messageMembers(const SnapshotReceived& m);
+    void reminder(const std::vector<std::uint64_t>& awaited);
+    void messageMembers(const Forward& m);
     void messageMembers(const ForwardResult& m);
 
     Writer& m_writer;

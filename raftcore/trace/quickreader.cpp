@@ -317,10 +317,12 @@ private:
         member("conflict_index", reply.conflictIndex);
         member("conflict_term", reply.conflictTerm);
         member("round", reply.round);
+        optional("numbers", reply.awaited);
         if (success)
-            out.emplace<EntriesAccepted>(EntriesAccepted{reply.term, reply.prevLogIndex, match, reply.round});
+            out.emplace<EntriesAccepted>(EntriesAccepted{reply.term, reply.prevLogIndex, match, reply.round,
+                                                         0, std::move(reply.awaited)});
         else
-            out.emplace<EntriesRejected>(reply);
+            out.emplace<EntriesRejected>(std::move(reply));
     }
 
     void members(ForwardResult& out)

@@ -21,7 +21,7 @@ inline constexpr std::size_t largestNameSize = 40;          // of a cluster or d
 
 inline constexpr std::size_t mostEntries = 4'096; // in one message
 inline constexpr std::size_t mostMembers = 1'024; // in one list of a configuration
-inline constexpr std::size_t mostNumbers = 16;    // that explain a refusal
+inline constexpr std::size_t mostNumbers = 16;    // that explain a refusal, or name forwards
 inline constexpr std::uint64_t largestSnapshot = std::uint64_t{1} << 30U; // bytes
 inline constexpr unsigned deepestNesting = 16;    // of arrays and objects in one datagram
 

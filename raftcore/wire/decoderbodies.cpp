@@ -155,13 +155,20 @@ Message readAppendEntries(BodyReader& in, const Parsed& parsed, const NodeId& sr
     return m;
 }
 
-Message readEntriesReply(BodyReader& in)
+std::vector<std::uint64_t> readNumbers(BodyReader& in, const Parsed& parsed)
+{
+    if (in.has(BodyKey::Numbers) && in.need(BodyKey::Numbers, ValueKind::List, "an array") != nullptr)
+        return parsed.numbers;
+    return {};
+}
+
+Message readEntriesReply(BodyReader& in, const Parsed& parsed)
 {
     const Term term = in.term(BodyKey::Term, 1);
     const Index prev = in.index(BodyKey::PrevLogIndex);
     if (in.flag(BodyKey::Success)) {
-        const EntriesAccepted m{term, prev, in.index(BodyKey::MatchIndex), in.numberOr0(BodyKey::Round),
-                                in.numberOr0(BodyKey::Rejoining)};
+        EntriesAccepted m{term, prev, in.index(BodyKey::MatchIndex), in.numberOr0(BodyKey::Round),
+                          in.numberOr0(BodyKey::Rejoining), readNumbers(in, parsed)};
         if (m.matchIndex < m.prevLogIndex)
             in.refuse(Cause::BadIndex, "\"match_index\" lies below \"prev_log_index\"");
         return m;
@@ -171,6 +178,7 @@ Message readEntriesReply(BodyReader& in)
     if (in.has(BodyKey::ConflictTerm))
         m.conflictTerm = in.term(BodyKey::ConflictTerm, 0);
     m.round = in.numberOr0(BodyKey::Round);
+    m.awaited = readNumbers(in, parsed);
     checkNotAbove(in, "conflict term", m.conflictTerm, m.term);
     return m;
 }
@@ -252,7 +260,7 @@ Message readInstallSnapshot(BodyReader& in, const Parsed& parsed, const NodeId& 
     return m;
 }
 
-Message readSnapshotReceived(BodyReader& in)
+Message readSnapshotReceived(BodyReader& in, const Parsed& parsed)
 {
     SnapshotReceived m;
     m.term = in.term(BodyKey::Term, 1);
@@ -261,6 +269,7 @@ Message readSnapshotReceived(BodyReader& in)
     m.offset = in.number(BodyKey::Offset);
     m.round = in.numberOr0(BodyKey::Round);
     m.rejoining = in.numberOr0(BodyKey::Rejoining);
+    m.awaited = readNumbers(in, parsed);
     checkIncluded(in, m.lastIncludedIndex, m.lastIncludedTerm, m.term);
     if (m.offset > largestSnapshot)
         in.refuse(Cause::BadField, "\"offset\" is " + std::to_string(m.offset) + ", over 1 GiB");
@@ -348,6 +357,7 @@ Message readForward(BodyReader& in, const Parsed& parsed)
     }
     if (op != "append")
         in.refuse(Cause::BadField, "\"op\" is " + printable(op) + R"(, not "append", "range" or "read")");
+    m.isResent = in.flagOrFalse(BodyKey::Resent);
     if (in.has(BodyKey::PrevLogIndex))
         m.prevLogIndex = in.index(BodyKey::PrevLogIndex);
     if (in.has(BodyKey::PrevLogTerm))
@@ -377,8 +387,7 @@ Message readForwardResult(BodyReader& in, const Parsed& parsed)
         m.mode = readReadMode(in);
     m.result = in.bytes(BodyKey::Result, BodyKey::ResultBase64);
     m.reason = in.bytes(BodyKey::Reason, BodyKey::ReasonBase64);
-    if (in.has(BodyKey::Numbers) && in.need(BodyKey::Numbers, ValueKind::List, "an array") != nullptr)
-        m.numbers = parsed.numbers;
+    m.numbers = readNumbers(in, parsed);
     if (!in.rejection())
         m.entries = readEntries(in, parsed, false);
     return m;
@@ -395,7 +404,7 @@ std::optional<Rejection> readBody(const Parsed& parsed, const NodeId& src, Messa
     if (type == "append_entries")
         out = readAppendEntries(in, parsed, src);
     else if (type == "append_entries_res")
-        out = readEntriesReply(in);
+        out = readEntriesReply(in, parsed);
     else if (type == "request_vote")
         out = readRequestVote(in, src);
     else if (type == "request_vote_res")
@@ -407,7 +416,7 @@ std::optional<Rejection> readBody(const Parsed& parsed, const NodeId& src, Messa
     else if (type == "install_snapshot")
         out = readInstallSnapshot(in, parsed, src);
     else if (type == "install_snapshot_res")
-        out = readSnapshotReceived(in);
+        out = readSnapshotReceived(in, parsed);
     else if (type == "timeout_now")
         out = readTimeoutNow(in, src);
     else

@@ -54,6 +54,7 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
             in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
         disks.declines = in.flagOrFalse(BodyKey::Declines);
         disks.keepsEntries = in.flagOrFalse(BodyKey::Keeps);
+        disks.takesReminders = in.flagOrFalse(BodyKey::Reminders);
         if (in.has(BodyKey::ProvesAfter))
             disks.provesAfter = Term(in.number(BodyKey::ProvesAfter));
         if (auto past = in.has(BodyKey::Past) ? termStartsFromString(in.text(BodyKey::Past)) : disks.past)

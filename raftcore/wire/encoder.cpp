@@ -50,6 +50,15 @@ public:
             number(R"(,"rejoining":)", as);
     }
 
+    void numbers(const std::vector<std::uint64_t>& values)
+    {
+        for (std::size_t i = 0; i < values.size(); ++i)
+            number(i == 0 ? R"(,"numbers":[)" : ",", values[i]);
+        if (!values.empty())
+            m_out += ']';
+        m_ok = m_ok && values.size() <= mostNumbers;
+    }
+
     void operator()(const RequestVote& m)
     {
         head(R"({"type":"request_vote","term":)", m.term);
@@ -92,6 +101,7 @@ public:
         number(R"(,"match_index":)", m.matchIndex);
         number(R"(,"round":)", m.round);
         rejoining(m.rejoining);
+        numbers(m.awaited);
     }
     void operator()(const EntriesRejected& m)
     {
@@ -101,6 +111,7 @@ public:
         number(R"(,"conflict_term":)", m.conflictTerm);
         number(R"(,"round":)", m.round);
         rejoining(m.rejoining);
+        numbers(m.awaited);
     }
     void operator()(const InstallSnapshot& m)
     {
@@ -128,6 +139,7 @@ public:
         number(R"(,"offset":)", m.offset);
         number(R"(,"round":)", m.round);
         rejoining(m.rejoining);
+        numbers(m.awaited);
     }
     void operator()(const TimeoutNow& m)
     {
@@ -153,6 +165,8 @@ public:
             break;
         }
         m_out += R"(,"op":"append")";
+        if (m.isResent)
+            flag(R"(,"resent":)", true);
         if (m.prevLogIndex)
             number(R"(,"prev_log_index":)", *m.prevLogIndex);
         if (m.prevLogTerm)
@@ -174,11 +188,7 @@ public:
             m_out.append(R"(,"mode":")").append(toString(*m.mode)).append(1, '"');
         appendBytes(m_out, ",", "result", m.result);
         appendBytes(m_out, ",", "reason", m.reason);
-        for (std::size_t i = 0; i < m.numbers.size(); ++i)
-            number(i == 0 ? R"(,"numbers":[)" : ",", m.numbers[i]);
-        if (!m.numbers.empty())
-            m_out += ']';
-        m_ok = m_ok && m.numbers.size() <= mostNumbers;
+        numbers(m.numbers);
         entries(m.entries);
     }
 
@@ -219,6 +229,8 @@ public:
             m_out.append(R"(,"verdict":")").append(toString(*m.verdict)).append(1, '"');
         if (m.keepsEntries)
             flag(R"(,"keeps":)", true);
+        if (m.takesReminders)
+            flag(R"(,"reminders":)", true);
         if (m.declines)
             flag(R"(,"declines":)", true);
         if (m.provesAfter)

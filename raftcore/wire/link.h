@@ -110,6 +110,7 @@ struct Disks {
     std::optional<Term> provesAfter{};
     std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
     bool keepsEntries = false;     // the sender knows kept entries, trims and plain logs
+    bool takesReminders = false;   // the sender reads `awaited` in its followers' replies
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 

@@ -59,7 +59,7 @@ struct Parsed {
     // A configuration's lists; a list that is not there is empty, one that is there is in `memberLists`.
     std::array<std::vector<std::string_view>, membersNames.size()> members;
     std::uint8_t memberLists = 0; // a bit for each MembersKey
-    std::vector<std::uint64_t> numbers; // of a refusal
+    std::vector<std::uint64_t> numbers; // of a refusal or a reminder
     std::string copy; // the bytes, unescaped in place
 };
 

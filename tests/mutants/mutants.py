@@ -135,6 +135,10 @@ MUTANTS = [
     ("a leader refuses a condition from its own view", N + "requests.cpp",
      "leads && pending.isConfirmed", "leads && isThroughLog(pending)"),
     ("the retry of a conditional batch is refused", N + "conditions.cpp", "if (acceptIfDone(it, host))", "if (false)"),
+    ("a batch is resent too early, to a leader whose log has it", N + "resending.cpp", "(!holdsCopy(pending) && (", "(true && ("),
+    ("a batch is resent too early, without its guard", N + "resending.cpp", "    m_guardedIn = m_raft.currentTerm();\n", "    return;\n"),
+    ("a batch that a snapshot may hold is resent", N + "replicasnapshots.cpp", "    noteHidden(snapshot.term);\n", ""),
+    ("a lost forward is never resent", N + "resending.cpp", "if (isNews && ", "if (false && isNews && "),
     ("a restore drops the kept entries", N + "newcluster.cpp", ", committed.encodeLater(log, last, shift)", ""),
     ("a doubled command of a session is done again", "raftcore/node/sessiontable.cpp",
      "    return session.replies.contains(entry.serial) ? Standing::Repeated : Standing::New;", "    return session.replies.contains(entry.serial + 1) ? Standing::Repeated : Standing::New;"),
@@ -245,6 +249,7 @@ MUTANTS = [
     ("a hanging disk goes unnoticed", N + "health.cpp", "const bool isStalled = m_diskAskedAt &&", "const bool isStalled = false &&"),
     ("an only founder with a new file rejects its cluster", N + "roster.cpp", "\n        && !raft.log().lastIndex().isZero();", ";"),
     ("an only founder goes on beside its old cluster", N + "peersreceiving.cpp", "m_formerMembers.insert(envelope.src);", "(void)0;"),
+    ("an only founder that has met its former leader never stops", N + "peers.cpp", "(leadsAlone && link.kinship", "(false && link.kinship"),
     ("new addresses are not taken", N + "peers.cpp", "        m_addresses[id] = address;\n", "        (void)id;\n"),
     ("new addresses are not stored", N + "administratorleading.cpp", "append(now, std::move(move));", "(void)move;"),
     ("no message names the option for new addresses", N + "peers.cpp", "m_node.log.ownAddressDiffers(now, known, own);", "(void)0;"),
@@ -291,8 +296,10 @@ def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
     if path.startswith(N) and stem != "sessiontable":
-        yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries"], 60
+        yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
         yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
+        if stem == "resending":  # An embedded node always has no-ops, so only the Lab needs a guard.
+            yield "the monitor", "test_tools", class_in("raftcore/scenario/soak/answers_test.cpp") + ["theContractHoldsUnderChaos"], 300
         # Some bugs need a rare release together with a rare slip.
         yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900
         return

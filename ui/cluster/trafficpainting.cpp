@@ -352,7 +352,7 @@ void ClusterPainter::drawNote(QPainter& painter, const Picture& picture, const P
         return;
     const QFont strong = m_theme.font(FontRole::SmallStrong), plain = m_theme.font(FontRole::Caption);
     const QFontMetricsF names(strong), fields(plain);
-    const QString name = Narrator::messageName(packet.kind), says = fieldsOf(*packet.msg);
+    const QString name = Narrator::packetName(*packet.msg), says = fieldsOf(*packet.msg);
     const QSizeF said = says.isEmpty() ? QSizeF(0, 0) : fields.size(0, says);
     const QSizeF size(std::max(names.horizontalAdvance(name), said.width()) + 16, names.height() + said.height() + 8);
     const QRectF area = QRectF(QPointF(), picture.size).adjusted(4, 4, -4, -4);

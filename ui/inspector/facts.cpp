@@ -239,7 +239,7 @@ Facts factsOfEntry(const EntryRef& ref, const ClusterState& state, bool knowsDis
 Facts factsOfPacket(const PacketState& packet, const QString& fate)
 {
     Facts facts;
-    facts.title = packet.msg ? Narrator::messageName(kindOf(*packet.msg)) : Tr::tr("Packet");
+    facts.title = packet.msg ? Narrator::packetName(*packet.msg) : Tr::tr("Packet");
     facts.subtitle = Tr::tr("%1 → %2").arg(text::of(packet.from), text::of(packet.to));
     Section way{Tr::tr("DELIVERY"),
                 {{Tr::tr("number"), QString::fromStdString(toString(packet.id))},

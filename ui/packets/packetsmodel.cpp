@@ -117,7 +117,7 @@ QString PacketsModel::text(const PacketState& packet, int column) const
     switch (column) {
     case From: return text::of(packet.from);
     case To: return text::of(packet.to);
-    case Type: return packet.msg ? Narrator::messageName(raft::kindOf(*packet.msg)) : QString();
+    case Type: return packet.msg ? Narrator::packetName(*packet.msg) : QString();
     case Term: return packet.msg ? text::of(raft::termOf(*packet.msg)) : QString();
     case Fate: return fate(packet);
     case Age: return text::duration(std::max(m_now - packet.sentAt, raft::Duration::zero()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/check/safetymonitor.h"
 
+#include "raftcore/analysis/check/answercheck.h"
 #include "raftcore/analysis/check/clientcheck.h"
 #include "raftcore/analysis/check/commitcheck.h"
 #include "raftcore/analysis/check/electioncheck.h"
@@ -33,9 +34,10 @@ constexpr auto runsCode = []<class T>(const T&) {
 
 class SafetyMonitor::Impl {
 public:
-    explicit Impl(const trace::Header& header) : world(header) {}
+    explicit Impl(const trace::Header& header) : world(header), answers(world, header) {}
 
     World world;
+    AnswerCheck answers;
     LifeCheck life{world};
     ElectionCheck election{world};
     LogCheck log{world};
@@ -55,6 +57,7 @@ public:
         life.begin(event, visitSealed(runsCode, event.body));
         current = &event;
         visitSealed([&](const auto& body) { handle(event.node, body); }, event.body);
+        answers.observe(event);
         current = nullptr;
     }
 

@@ -31,7 +31,7 @@ Text titleOfStep(const trace::Event& input, const raft::Message* message)
     const Text time = text::clock(input.t);
     if (const auto* delivered = std::get_if<trace::PacketDelivered>(&input.body))
         return DecisionTr::tr("%1 receives “%2” from %3 at %4")
-            .arg(node, Narrator::messageName(raft::kindOf(*message)), text::of(delivered->from), time);
+            .arg(node, Narrator::packetName(*message), text::of(delivered->from), time);
     if (const auto* fired = std::get_if<trace::TimerFired>(&input.body))
         return DecisionTr::tr("%1's %2 expires at %3").arg(node, Narrator::timer(fired->timer), time);
     return DecisionTr::tr("%1's disk finishes a write at %2").arg(node, time);

@@ -32,12 +32,19 @@ Text Narrator::messageName(MessageKind kind)
     return {};
 }
 
+Text Narrator::packetName(const Message& msg)
+{
+    if (trace::isResent(msg))
+        return tr("resent request");
+    return trace::asksForResend(msg) ? tr("call for a resend") : messageName(kindOf(msg));
+}
+
 // One line for a label beside a packet.
 Text Narrator::message(const Message& msg)
 {
     if (const std::string* words = trace::unrecognizedText(msg))
         return tr("unrecognized message · %1").arg(text::plain(*words, 160));
-    const Text name = messageName(kindOf(msg));
+    const Text name = packetName(msg);
     return std::visit(
         Overloaded{
             [&](const RequestVote& m) {
@@ -101,6 +108,8 @@ Text Narrator::message(const Message& msg)
                            : tr("%1 · %n entries", nullptr, static_cast<int>(m.entries.size())).arg(name);
             },
             [&](const ForwardResult& m) {
+                if (trace::asksForResend(msg))
+                    return tr("%1 · the forwarded request has not arrived").arg(name);
                 if (m.ok && m.term.isZero())
                     return tr("%1 · accepted").arg(name);
                 if (m.ok)

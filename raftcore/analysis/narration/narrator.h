@@ -77,6 +77,7 @@ public:
     static Text dissertation(const Text& number); // "dissertation §4.2.3"
     static Text message(const raft::Message& msg);  // "AppendEntries: prev 10·3, 2 entries, commit 9"
     static Text messageName(raft::MessageKind kind); // "AppendEntries", "heartbeat", …
+    static Text packetName(const raft::Message& msg); // the same, but it tells a resend as one
     static Text entry(const raft::Entry& entry);    // what it holds: "“set x 3”", "the empty entry of a new leader"
     static Text cause(raft::LossCause cause);       // "the link was cut while it was on its way"
     static Text fault(const raft::trace::Fault& fault); // as it is: "S5 cut off from the rest"

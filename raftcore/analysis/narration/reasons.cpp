@@ -448,7 +448,7 @@ public:
                     cite::dissertation("3.10")};
         return {
             w.waited == Duration::zero()
-                ? say(RAFT_TR_NOOP("the request may or may not have taken effect"))
+                ? say(RAFT_TR_NOOP("a snapshot hides whether the request took effect"))
                 : say(RAFT_TR_NOOP("the request timed out after %1 and may still take effect"), w.waited)};
     }
     Info operator()(const why::Overwritten& w) const

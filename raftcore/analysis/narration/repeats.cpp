@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/repeats.h"
 
+#include "raftcore/trace/observe/messages.h"
+
 #include <algorithm>
 
 namespace ui {
@@ -37,6 +39,9 @@ std::optional<Repeats::Key> Repeats::keyOf(const Event& event, const PacketLooku
         const KnownPacket packet = packets(lost->id);
         if (packet.msg && lost->cause != LossCause::ByHand)
             return key(packet.from, kindOf(*packet.msg), lost->cause);
+    } else if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
+        if (isResent(sent->msg))
+            return key(sent->to, 0, 0);
     } else if (const auto* ignored = std::get_if<MessageIgnored>(&event.body)) {
         // Each failed consistency check is one step in the repair of a log.
         if (!isAnyOf<why::LogTooShort, why::TermMismatch>(ignored->why))

@@ -92,9 +92,12 @@ private:
                                                 : m_narrator.packet(id);
     }
 
-    // Whether a lost packet has carried the first of these entries, with none since that has brought it.
+    // A forward says so itself. AppendEntries is a resend if a lost packet has carried the first of its entries, with
+    // none since that has brought it.
     [[nodiscard]] bool repeatsLoss(const Message& message, const NodeId& to) const
     {
+        if (isResent(message))
+            return true;
         const auto* request = std::get_if<AppendEntries>(&message);
         if (request == nullptr || request->entries.empty() || m_before.packets.lost.empty())
             return false;
@@ -160,6 +163,8 @@ private:
             return tr("a rejection");
         if (kind == MessageKind::Forward)
             return tr("the client's request");
+        if (asksForResend(*message))
+            return tr("a call for a resend");
         return kind == MessageKind::ForwardResult ? tr("the reply for the client")
                                                   : Narrator::messageName(kind);
     }
@@ -226,6 +231,7 @@ private:
         addProgress();
         addCommit();
         addSends();
+        addResendReasons();
         addChecks();
         for (const Event& event : m_events) {
             if (is<SnapshotNoted, TransferChanged, MembersChanging, Stopped>(event))
@@ -406,6 +412,34 @@ private:
         for (const Group& group : groups)
             m_clauses.push_back((group.isResent ? tr("resends %1 to %2") : tr("sends %1 to %2"))
                                     .arg(group.noun, text::nodesInShort(group.receivers)));
+    }
+
+    void addResendReasons()
+    {
+        const auto add = [this](const Text& reason) {
+            if (std::ranges::count(m_reasons, reason) == 0)
+                m_reasons.push_back(reason);
+        };
+        const bool isAsked = m_input.msg && asksForResend(*m_input.msg);
+        for (const PacketSent* sent : all<PacketSent>()) {
+            if (asksForResend(sent->msg))
+                add(tr("%1 says that it waits for a forwarded request, which has never arrived.")
+                        .arg(text::of(sent->to)));
+            else if (isResent(sent->msg) && isAsked)
+                add(tr("The leader knows each request by its number, so it appends only one copy."));
+            else if (isResent(sent->msg))
+                add(tr("The request still has no answer. Only one copy of it can take effect."));
+        }
+        const auto isNoOp = [](const EntryAppended* each) { return each->entry->type == EntryType::NoOp; };
+        const auto mayDemand =
+            Overloaded{[](const FollowerReply auto& reply) { return !reply.awaited.empty(); },
+                       [](const VoteAccepted&) { return true; }, [](const auto&) { return false; }};
+        const bool isDemanded = m_input.msg && std::visit(mayDemand, *m_input.msg);
+        if (isDemanded && m_run.knows(Known::Rules)
+            && !m_before.rulesOf(m_node->id).isOn(Rule::NoOpAtTermStart)
+            && std::ranges::any_of(all<EntryAppended>(), isNoOp))
+            add(tr("A client waits for a write of an earlier term. Only a commit in this term can decide it, "
+                   "so the leader appends a no-op."));
     }
 
     // The last check decides. The consistency check and the leader's count are worth seeing when they pass, too.

@@ -426,7 +426,7 @@ Question aboutCommitting(const ClusterState& state, bool isLog)
     const NodeRef ref{leader->id};
     const bool canCommit = raft::index::canCommit(state, *leader);
     if (canCommit && isTransferring(*leader))
-        return make(Ask::CannotCommit, ref, Tr::tr("Why does %1 reject writes?").arg(text::of(leader->id)));
+        return make(Ask::CannotCommit, ref, Tr::tr("Why does %1 take no writes?").arg(text::of(leader->id)));
     if (canCommit) { // No fault rules out a commit, and yet none may be happening.
         const bool hasWork = leader->log.lastIndex() > committedIn(state, *leader) && !isStreamFlowing(state, *leader);
         const PendingRequest* stalled = stalledWrite(state, *leader);

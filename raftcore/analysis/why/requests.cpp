@@ -40,7 +40,7 @@ std::optional<PacketStory> sentAfter(const Evidence& evidence, const Event& sinc
     return sent ? evidence.packet(sent->id) : std::nullopt;
 }
 
-// Once the fate of the request's entry is decided, only the leader that appended it tells the client.
+// Once the fate of the request's entry is decided, the client learns it from the leader's reply or from its node's log.
 void tellEntryOfRequest(Draft& draft, const Event& asked, const Event& appended)
 {
     const Evidence& evidence = draft.evidence;
@@ -74,8 +74,29 @@ void tellEntryOfRequest(Draft& draft, const Event& asked, const Event& appended)
         answerNotCommitted(draft, holder, index);
 }
 
-// The last message that forwarded a request and has not been answered, and the result if one was sent. A node forwards
-// the request again if the receiver was not the leader.
+// Each leader to which the request was sent may have appended a copy. This is the one that was accepted, or else the latest.
+std::optional<Event> entryOfRequest(const Evidence& evidence, const Event& asked, Index accepted)
+{
+    std::optional<Event> found;
+    for (Term after;;) {
+        const auto isLaterCopy = [&](const Event& later) {
+            const Entry& entry = *std::get<EntryAppended>(later.body).entry;
+            return (!found || entry.term > after) && isOfSameRequest(entry, std::get<Requested>(asked.body));
+        };
+        const std::string key = found ? "entry after " + std::to_string(after.value()) : "entry";
+        auto copy = evidence.event(
+            evidence.first(evidence.all<EntryAppended>(), asked.n, evidence.state.n, isLaterCopy, key));
+        if (!copy)
+            return found;
+        const auto& appended = std::get<EntryAppended>(copy->body);
+        if (appended.index + appended.entry->more == accepted)
+            return copy;
+        found = copy;
+        after = appended.entry->term;
+    }
+}
+
+// The last message that forwarded a request, unless it has been answered, and the result if one was sent.
 std::pair<std::optional<PacketStory>, std::optional<PacketStory>> openForwardOf(const Evidence& evidence,
                                                                                 const Event& asked)
 {
@@ -84,20 +105,27 @@ std::pair<std::optional<PacketStory>, std::optional<PacketStory>> openForwardOf(
             return isOfSameRequest(entry, std::get<Requested>(asked.body));
         });
     };
-    for (Event since = asked;;) {
-        const auto forward =
-            sentAfter<Forward>(evidence, since, "forward " + std::to_string(asked.n), carriesIt);
-        if (!forward || forward->trip.fate != Trip::Fate::Delivered)
-            return {forward, std::nullopt};
-        const auto answersIt = [&](const ForwardResult& each) {
-            return each.request == std::get<Forward>(*forward->msg).request;
-        };
-        const auto result = sentAfter<ForwardResult>(evidence, *evidence.event(forward->trip.ended),
-                                                     "refusal", answersIt, asked.node);
-        if (!result || result->trip.fate != Trip::Fate::Delivered)
-            return {forward, result};
-        since = *evidence.event(result->trip.ended);
+    const std::string key = "forward " + std::to_string(asked.n);
+    auto forward = sentAfter<Forward>(evidence, asked, key, carriesIt);
+    while (forward) {
+        Event since = *evidence.event(forward->trip.sent);
+        ++since.n;
+        auto resent = sentAfter<Forward>(evidence, since, key, carriesIt);
+        if (!resent)
+            break;
+        forward = std::move(resent);
     }
+    if (!forward || forward->trip.fate != Trip::Fate::Delivered)
+        return {forward, std::nullopt};
+    const auto answersIt = [&](const ForwardResult& each) {
+        return each.request == std::get<Forward>(*forward->msg).request
+            && each.reason != ForwardResult::notReceived;
+    };
+    const auto result = sentAfter<ForwardResult>(evidence, *evidence.event(forward->trip.ended), "refusal",
+                                                 answersIt, asked.node);
+    if (result && result->trip.fate == Trip::Fate::Delivered)
+        return {};
+    return {forward, result};
 }
 
 // Where a request is stuck that is in no log.
@@ -216,14 +244,11 @@ void answerRequest(Draft& draft, const Event& asked)
     const auto isReply = [&](const Event& later) {
         return isOfSameRequest(std::get<Responded>(later.body), request);
     };
-    const auto isEntry = [&](const Event& later) {
-        return isOfSameRequest(*std::get<EntryAppended>(later.body).entry, request);
-    };
     const std::uint64_t answered =
         evidence.first(evidence.all<Responded>(), asked.n, draft.state.n, isReply, "answer");
-    const auto appended = evidence.event(
-        evidence.first(evidence.all<EntryAppended>(), asked.n, draft.state.n, isEntry, "entry"));
-    if (const auto reply = evidence.as<Responded>(answered)) {
+    const auto reply = evidence.as<Responded>(answered);
+    const auto appended = entryOfRequest(evidence, asked, reply ? reply->index : Index());
+    if (reply) {
         tellStaleRead(draft, asked, answered);
         draft.say(says::happenedAt({answered}, {answered}));
         if (reply->outcome == Outcome::Ok && appended)
@@ -243,8 +268,9 @@ void answerRequest(Draft& draft, const Event& asked)
                     leadership != nullptr ? leadership->leader : NodeId());
     appended ? tellEntryOfRequest(draft, asked, *appended) : tellWayToLeader(draft, asked, answered == 0);
 
-    // A retry could apply a write twice that is already in a log, unless a session filters it out.
-    const bool mayDouble = appended && request.op == ClientOp::Append && request.session.isZero();
+    // A retry could apply a write twice that is in a log, or that its node still resends, unless a session filters it out.
+    const bool mayDouble =
+        (appended || answered == 0) && request.op == ClientOp::Append && request.session.isZero();
     const NodeState* leader = leaderInForce(draft.state);
     if (mayDouble && answered != 0)
         draft.say(says::hasNoSession({asked.n}));

@@ -75,7 +75,8 @@ std::string toJson(const Submission& submission)
     json.append("],\n \"events\": ").append(std::to_string(submission.events));
     for (const OldBehaviorInfo& old : oldBehaviors) {
         if (!old.isOnlyInRecordings)
-            json += ",\n \"" + std::string(old.member) + "\": " + std::to_string(submission.corrections[old.behavior]);
+            json += ",\n \"" + std::string(old.member)
+                + "\": " + std::to_string(submission.corrections[old.behavior]);
     }
     return json.append(",\n \"exercise\": ").append(scenario::toJson(submission.exercise)).append("}\n");
 }

@@ -73,7 +73,8 @@ Result<std::string> linkTo(const LinkedRun& run)
     root.CopyFrom(json->root(), root.GetAllocator());
     for (const OldBehaviorInfo& old : oldBehaviors) {
         if (lacks(root, old))
-            root.FindMember("cluster")->value.AddMember(rapidjson::StringRef(old.member), 1, root.GetAllocator());
+            root.FindMember("cluster")->value.AddMember(rapidjson::StringRef(old.member), 1,
+                                                        root.GetAllocator());
     }
     std::string link(linkMark);
     for (const char digit : regrouped(trace::serialized(root), 8, 6))
@@ -118,7 +119,8 @@ Result<LinkedRun> runOfLink(std::string_view link)
     lab.runUntil(until->time, isTooLong);
     if (isTooLong())
         return linkTooLarge();
-    options.setCorrections(options.corrections().continuedAfter(lab.trace()->size(), read->cluster.corrections()));
+    options.setCorrections(
+        options.corrections().continuedAfter(lab.trace()->size(), read->cluster.corrections()));
     return LinkedRun{std::move(options), until->time};
 }
 

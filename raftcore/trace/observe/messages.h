@@ -47,4 +47,16 @@ inline const std::string* unrecognizedText(const Message& message)
     return isUnrecognized ? &forward->query : nullptr;
 }
 
+inline bool isResent(const Message& message)
+{
+    const auto* forward = std::get_if<Forward>(&message);
+    return forward != nullptr && forward->isResent;
+}
+
+inline bool asksForResend(const Message& message)
+{
+    const auto* result = std::get_if<ForwardResult>(&message);
+    return result != nullptr && result->reason == ForwardResult::notReceived;
+}
+
 } // namespace raft::trace

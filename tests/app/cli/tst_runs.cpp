@@ -102,7 +102,7 @@ private Q_SLOTS:
         run(lab + QStringList{b, "--rule-off", "election-restriction"});
         const auto both = QJsonDocument::fromJson(run({"trace", "compare", "--json", a, b}).output.toUtf8());
         QCOMPARE(both["a"]["safety"].toString(), "holds");
-        QCOMPARE(both["a"]["committed"].toInt(), 79);
+        QCOMPARE(both["a"]["committed"].toInt(), 82);
         QCOMPARE(both["b"]["violations"].toInt(), 29);
         QCOMPARE(run({"trace", "compare", a}).code, 2);
     }

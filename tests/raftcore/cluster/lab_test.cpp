@@ -187,10 +187,15 @@ void LabTest::whatWouldDoNothingIsRefusedInWords()
 // or what events say, changes this number: then take the new one, which the failure shows, and be sure that it is meant.
 void LabTest::everyCompilerMakesTheSameRun()
 {
-    constexpr const char* golden = "409fbafac4e670c2";
-    Lab lab(eventful(7), judges());
-    lab.runUntil(Time(10'000'000));
-    QCOMPARE(QString::fromStdString(trace::toHex16(lab.trace()->hash())), QString::fromLatin1(golden));
+    const auto hashOf = [](std::uint64_t resendsFrom) {
+        LabOptions options = eventful(7);
+        options.otherCorrections[OldBehavior::ForwardsOnce] = resendsFrom;
+        Lab lab(options, judges());
+        lab.runUntil(Time(10'000'000));
+        return QString::fromStdString(trace::toHex16(lab.trace()->hash()));
+    };
+    QCOMPARE(hashOf(Corrections::always), "448b555180e97109");
+    QCOMPARE(hashOf(Corrections::never), "409fbafac4e670c2"); // Release 0.8.0 made this one, so it must never change.
 }
 
 RAFTARIUM_TEST(LabTest, QCoreApplication)

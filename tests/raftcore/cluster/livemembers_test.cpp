@@ -182,14 +182,10 @@ void LiveMembersTest::aTransferToADeadNodeIsGivenUpAndTheLeaderGoesOn()
     const NodeId dead = leader == NodeId("S1") ? NodeId("S2") : NodeId("S1");
     scene.submit(command::PauseNode{dead});
     scene.submit(command::Transfer{dead});
-    scene.append(leader, "set x 1"); // while it hands over it takes nothing
-    const auto refused = scene.answer("you");
-    QVERIFY(refused && refused->outcome == trace::Outcome::Refused && refused->why);
-    QVERIFY(std::holds_alternative<why::Transferring>(*refused->why));
+    scene.append(leader, "set x 1"); // It waits until the transfer is over.
     QVERIFY(scene.waiter().waitForBody<TransferChanged>([&](const NodeId& node, const TransferChanged& transfer) {
         return node == leader && transfer.what == TransferChanged::What::GivenUp;
     }));
-    scene.append(leader, "set x 2");
     const auto taken = scene.answer("you");
     QVERIFY(taken && taken->outcome == trace::Outcome::Ok);
     // Asked to abort, it goes on at once.

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(keyvaluemachine_test SOURCES keyvaluemachine_test.cpp LINK raftcore_node)
 raftarium_test(replica_test SOURCES replica_test.cpp LINK raftcore_node)
+raftarium_test(resending_test SOURCES resending_test.cpp LINK raftcore_node)
 raftarium_test(sessions_test SOURCES sessions_test.cpp LINK raftcore_node)
 raftarium_test(raftnode_test SOURCES raftnode_test.cpp LINK raftcore_node NEEDS embedding_example node_process)
 test_helper(embedding_example SOURCES embedding_example.cpp LINK raftcore_node)

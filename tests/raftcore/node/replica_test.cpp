@@ -19,8 +19,6 @@ private Q_SLOTS:
     void requestsOfOneTurnShareOneWrite();
     void doubledForwardIsAppendedOnce();
     void lateForwardOfAnEarlierTermIsRefused();
-    void lostForwardIsNeverSentAgainAndEndsUnknown();
-    void lostAnswerEndsUnknownAndTheEntryIsThere();
     void answerToTheIncarnationBeforeIsNotTakenForOnesOwn();
     void forwardsOfANewDiskAreNoRepetitions();
     void refusedForwardIsSentToTheNextLeader();
@@ -140,6 +138,7 @@ void ReplicaTest::lateForwardOfAnEarlierTermIsRefused()
     desk.append(2, 1, {"set x 1"});
     const FakeHost::Packet late = desk.host(2).sent.front();
     desk.host(2).sent.clear();
+    desk.drops = [](const NodeId&, const NodeId&, const Message& message) { return isForward(message); };
     desk.elect(3);
     desk.elect(1); // leads again, in a later term
     std::optional<ForwardResult> result;
@@ -153,41 +152,6 @@ void ReplicaTest::lateForwardOfAnEarlierTermIsRefused()
     QVERIFY(result && !result->ok && !result->unknown);
     QCOMPARE(result->reason, std::string("not-leader"));
     QCOMPARE(desk.entriesWith(1, "set x 1"), 0);
-}
-
-void ReplicaTest::lostForwardIsNeverSentAgainAndEndsUnknown()
-{
-    Desk desk;
-    desk.elect(1);
-    int forwards = 0;
-    desk.drops = [&](const NodeId&, const NodeId&, const Message& message) {
-        forwards += isForward(message) ? 1 : 0;
-        return isForward(message);
-    };
-    desk.append(2, 1, {"set x 1"});
-    desk.settle();
-    desk.elect(3); // a new leader changes nothing: the old one may have it
-    desk.now += Duration(999'999);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    QVERIFY(desk.host(2).answers.empty());
-    desk.now += Duration(1);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    QVERIFY(unknownFor<why::TimedOut>(desk.rejected(2, 1)));
-    QCOMPARE(forwards, 1);
-}
-
-void ReplicaTest::lostAnswerEndsUnknownAndTheEntryIsThere()
-{
-    Desk desk;
-    desk.elect(1);
-    desk.drops = [](const NodeId&, const NodeId&, const Message& message) { return isForwardResult(message); };
-    desk.append(2, 1, {"set x 1"});
-    desk.settle();
-    desk.now += Duration(1'000'000);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    QVERIFY(unknownFor<why::TimedOut>(desk.rejected(2, 1)));
-    QCOMPARE(desk.entriesWith(1, "set x 1"), 1);
-    QCOMPARE(desk.at(2).replica->waitingRequests(), std::size_t(0));
 }
 
 // The node restarts while the answer is on its way, and counts its requests anew: the answer is to none of them.

@@ -81,7 +81,6 @@ private Q_SLOTS:
     void withoutASessionItTakesEffectTwice();
     void withoutTheRuleItTakesEffectTwice();
     void theNodeItselfAsksTheNextLeader();
-    void aLostForwardIsSentAgain();
     void anAnswerThatWasLostBeforeTheTermRoseLeavesItUnknown();
     void anOverwrittenCommandIsAskedAgain();
     void aDeposedLeaderFindsItsClientsAnswer();
@@ -172,27 +171,6 @@ void SessionsTest::theNodeItselfAsksTheNextLeader()
     QCOMPARE(desk.value(3, "x"), std::string("1"));
 }
 
-void SessionsTest::aLostForwardIsSentAgain()
-{
-    Office desk;
-    desk.lead(1);
-    const Index session = desk.open(2, 1);
-    desk.drops = [](const NodeId&, const NodeId&, const Message& message) { return isForward(message); };
-    desk.command(2, 2, {"set x 1"}, session);
-    desk.command(2, 3, {"set y 1"}, Index());
-    desk.settle();
-    desk.drops = nullptr;
-    desk.now += Duration(300'000);
-    QVERIFY(desk.host(2).requestDeadline && *desk.host(2).requestDeadline <= desk.now);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    desk.settle();
-    QCOMPARE(desk.answer(2, 2), std::string("ok"));
-    QCOMPARE(desk.answer(2, 3), std::string()); // without a session it is passed on once
-    desk.now += Duration(1'000'000);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    QVERIFY(unknownFor<why::TimedOut>(desk.rejected(2, 3)));
-}
-
 void SessionsTest::anAnswerThatWasLostBeforeTheTermRoseLeavesItUnknown()
 {
     Office desk(RuleBook::paper()); // no pre-votes
@@ -205,15 +183,6 @@ void SessionsTest::anAnswerThatWasLostBeforeTheTermRoseLeavesItUnknown()
     desk.isolate(2);
     desk.at(2).replica->expire(desk.now, Timer::Election, desk.host(2)); // a higher term, and no leader in it
     desk.settle();
-    bool isAskedAgain = false;
-    desk.drops = [&isAskedAgain](const NodeId&, const NodeId&, const Message& message) {
-        isAskedAgain = isAskedAgain || isForward(message);
-        return !isForward(message) && !isForwardResult(message);
-    };
-    desk.now += Duration(300'000);
-    desk.at(2).replica->expireRequests(desk.now, desk.host(2));
-    desk.settle(); // S1 says that it does not lead this term
-    QVERIFY(isAskedAgain);
     desk.now += Duration(1'000'000);
     desk.at(2).replica->expireRequests(desk.now, desk.host(2));
     const RequestRejected* rejected = desk.rejected(2, 2);

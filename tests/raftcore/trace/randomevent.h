@@ -151,6 +151,10 @@ private:
     }
     void tidy(trace::AdminGiven& out) { out.joint = out.joint && out.configuration.has_value(); }
     void tidy(trace::CommandGiven& out) { out.command = R"({"do":"kill","node":")" + nodeId().toString() + "\"}"; }
+    void tidy(EntriesAccepted& out) { out.awaited.assign(below(3), out.round); }
+    void tidy(EntriesRejected& out) { out.awaited.assign(below(3), out.round); }
+    void tidy(SnapshotReceived& out) { out.awaited.assign(below(3), out.round); }
+    void tidy(Forward& out) { out.isResent = below(2) == 0; }
     void tidy(ForwardResult& out) { out.unknown = out.unknown && !out.ok; }
     void tidy(VoteRejected& out)
     {

@@ -306,9 +306,11 @@ public:
                                  Index(number()),
                                  number()};
         case 4:
-            return EntriesAccepted{term, index, index + below(1'000), number()};
+            return EntriesAccepted{term, index, index + below(1'000), number(), 0,
+                                   std::vector<std::uint64_t>(below(mostNumbers + 1), number())};
         case 5:
-            return EntriesRejected{term, index, Index(number()), before, number()};
+            return EntriesRejected{term, index, Index(number()), before, number(), 0,
+                                   std::vector<std::uint64_t>(below(3), number())};
         case 6:
             return forward(term);
         default:
@@ -374,6 +376,7 @@ private:
             made.prevLogIndex = Index(1 + below(1'000));
         if (made.prevLogIndex && coin())
             made.prevLogTerm = Term(1 + below(1'000));
+        made.isResent = coin();
         return made;
     }
     Message forwardResult(Term term)

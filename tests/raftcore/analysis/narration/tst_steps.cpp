@@ -22,6 +22,12 @@ namespace command = cluster::command;
 
 namespace {
 
+void giveAndWait(cluster::Lab& lab, const cluster::Command& given, Duration wait)
+{
+    QVERIFY(lab.give(given));
+    lab.runUntil(lab.now() + wait);
+}
+
 // Goes through a run step by step.
 struct Walk {
     explicit Walk(const std::shared_ptr<const trace::TraceStore>& store)
@@ -129,10 +135,7 @@ private Q_SLOTS:
         options.jitter = {};
         options.electionsByHand = true;
         cluster::Lab lab(options);
-        const auto give = [&lab](const cluster::Command& given, Duration wait) {
-            QVERIFY(lab.give(given));
-            lab.runUntil(lab.now() + wait);
-        };
+        const auto give = std::bind_front(giveAndWait, std::ref(lab));
         lab.runUntil(Time(1ms));
         give(command::TimeOutNode{NodeId("S1")}, 90ms);
         give(command::CutLink{NodeId("S1"), NodeId("S2")}, 1ms);
@@ -160,6 +163,36 @@ private Q_SLOTS:
             index::EventSet(walk.run.events(), [](const auto& each) { return each.label.commitsOwnEntry; })
                 .size(),
             1U);
+    }
+
+    void aResendIsToldAsOne()
+    {
+        const NodeId s1("S1"), s2("S2"), s3("S3");
+        cluster::LabOptions options;
+        options.nodes = 3;
+        options.rules = rulesOf(RuleSet::Basic);
+        options.electionsByHand = true;
+        cluster::Lab lab(options);
+        const auto give = std::bind_front(giveAndWait, std::ref(lab));
+        lab.runUntil(Time(1ms));
+        give(command::TimeOutNode{s1}, 90ms);
+        give(command::CutLink{s2, s1}, 1ms);
+        give(command::AppendCommand{s2, "you", {"set x 1"}, {}, {}}, 1ms);
+        give(command::HealAll{}, 300ms);
+        give(command::AppendCommand{s2, "you", {"set x 2"}, {}, {}}, 20ms);
+        give(command::KillLeader{}, 50ms);
+        give(command::TimeOutNode{s3}, 300ms);
+
+        Walk walk(lab.trace());
+        for (const char* expected :
+             {"The network loses the client's request from S2 to S1.",
+              "sends a call for a resend to S2. S2 says that it waits for a forwarded request",
+              "S2 receives a call for a resend from S1 and resends the client's request to S1.",
+              "S1 receives the client's request, resent by S2, appends entry 1",
+              "so the leader appends a no-op."}) {
+            while (!walk.words.contains(QString(expected)))
+                QVERIFY2(walk.next(), expected);
+        }
     }
 
     void theWayThroughFigure8TellsTheVotesThatWin()

@@ -227,8 +227,8 @@ private Q_SLOTS:
         add("--slow-node leader=300ms@1s", 2500, "without the slowdown of S4", "without the slowdown");
         add("--isolate S1@0.5s --write x@1s,node=S1", 3000, "knows of no leader.*without the isolation of S1",
             "still waiting on the left.*has its reply on the right");
-        add("--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1 --isolate S1@1450ms", 1500,
-            "was lost.*without the cut from S1 to S4, the.*Retry", "has its reply");
+        add("--rule-packet drop,types=forward@1s --write x@1001ms,node=S1", 1500,
+            "was lost.*without the packet rule.*Heal the packet rule", "has its reply");
         add("--append 200/s --add S6@3s --members S1,S2,S3,S4,S5,S6@3s", 5000,
             "one entry per rejection.*with “Fast", "S6 has stored its log up to index 0 on the left");
         add("--disk-stall S1@1s --disk-stall S2@1s --disk-stall S3@1s", 2000,

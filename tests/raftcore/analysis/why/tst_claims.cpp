@@ -313,7 +313,7 @@ private Q_SLOTS:
     void hardCases_data()
     {
         QTest::addColumn<int>("row");
-        for (int row = 0; row < 15; ++row)
+        for (int row = 0; row < 16; ++row)
             QTest::addRow("%d", row + 1) << row;
     }
 
@@ -338,7 +338,9 @@ private Q_SLOTS:
             ui::Subject subject{};
         };
         const std::vector<Case> cases{
-            {{NETWORK "--nodes 3 --seed 82 --kill leader@1s --write x@1.1s,node=S2", 1300},
+            {{NETWORK "--nodes 3 --seed 82 --kill leader@1s --write x@1.1s,node=S3 "
+                      "--rule-packet drop,types=forward@1.2s",
+              1500},
              {&says::requestLost, &says::advice},
              [&](In s) {
                  return says::advice(
@@ -399,6 +401,12 @@ private Q_SLOTS:
              ui::NodeRef{s2}},
             {{NETWORK "--nodes 3 --rules basic --seed 83107 --append 5/s --link-delay 200ms@1s", 3000},
              {&says::failedTerms, &says::slowRequest}},
+            {{NETWORK "--seed 83112 --nodes 3 --rules basic --off electionRestriction --append 5/s "
+                      "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms",
+              2100},
+             {&says::committedAnother},
+             {},
+             ui::NodeRef{s1}},
             {{NETWORK "--nodes 3 --partition S1|S2|S3@300ms --heal-at 1500ms", 2000},
              {&says::won, &says::happenedAt, &says::cause}}};
         QFETCH(int, row);
@@ -440,14 +448,13 @@ private Q_SLOTS:
             sceneOf(QLatin1String(
                         NETWORK "--seed 83112 --nodes 3 --rules basic --off electionRestriction --append 5/s "
                                 "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms"),
-                    2100ms);
+                    2300ms);
         const raft::index::RunIndex index = ui::indexOf(*scene.run);
         ui::why::Evidence evidence(scene.state, scene.now, *scene.run, index);
         evidence.prover = ui::why::proverFor(*scene.run);
         const Account account =
             ui::why::accountFor(ui::why::questionsFor(ui::NodeRef{NodeId("S1")}, evidence).front(), evidence);
-        QVERIFY(account.reasons.front().kind == &says::committedAnother
-                && account.reasons.back().kind == &says::cause);
+        QVERIFY(account.reasons.back().kind == &says::cause);
         const QString elected = ui::text::clock(scene.node(NodeId("S1")).roleSince);
         QVERIFY(QString(ui::why::inWords(account.reasons.back(), evidence).sentence).contains(elected));
     }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(test_support_simulation
-  SOURCES advice.cpp clients.cpp fileslips.cpp forceslips.cpp founderslips.cpp historyslips.cpp newclusterslips.cpp
+  SOURCES advice.cpp answerjudge.cpp clients.cpp fileslips.cpp forceslips.cpp founderslips.cpp historyslips.cpp newclusterslips.cpp
     logclient.cpp operator.cpp plainlist.cpp process.cpp restoreslips.cpp slips.cpp world.cpp
   LINK raftcore_node raftcore_check)
 raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)

@@ -18,7 +18,9 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
     : m_world(world)
     , m_members(members)
     , m_fail(std::move(fail))
+    , m_answers(world, [this](const std::string& text) { noteLoss(text); })
 {
+    world.watchAppend = std::bind_front(&AnswerJudge::watch, &m_answers);
     world.applied = [this](const Host& host, Index index, const Entry& entry, std::uint64_t stateHash) {
         const std::pair applied(entry.term, entry.data);
         if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)
@@ -29,6 +31,8 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
             && m_states.try_emplace({index, entry.data}, stateHash).first->second != stateHash)
             m_fail(host.id().toString() + " serves with another state at index "
                    + std::to_string(index.value()));
+        if (entry.data.starts_with("set k") && m_places.try_emplace(entry.data, index).first->second != index)
+            noteLoss("a write is in the log twice, again at index " + std::to_string(index.value()));
     };
     keepAsking();
 }
@@ -161,6 +165,7 @@ void Clients::forget()
     m_history.clear();
     m_keys.clear();
     m_applied.clear();
+    m_places.clear();
     m_hasAcknowledged = m_expectsLoss = false;
 }
 

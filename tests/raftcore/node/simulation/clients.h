@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/check/operation.h"
+#include "tests/raftcore/node/simulation/answerjudge.h"
 #include "tests/raftcore/node/simulation/logclient.h"
 
 namespace raft::simulation {
@@ -37,6 +38,7 @@ private:
     World& m_world;
     const std::vector<Host*>& m_members;
     Fail m_fail;
+    AnswerJudge m_answers;
     bool m_isBusy = true, m_hasAcknowledged = false, m_expectsLoss = false;
     PlainList::Keeps m_keeps = PlainList::Keeps::Notes;
     std::shared_ptr<LogClient> m_log;
@@ -46,6 +48,7 @@ private:
     std::map<std::uint64_t, check::Operation> m_history; // by call; without those that were refused
     std::map<std::pair<int, Index>, std::pair<Term, std::string>> m_applied; // by cluster and index
     std::map<std::pair<Index, std::string>, std::uint64_t> m_states; // after each write; never forgotten
+    std::map<std::string, Index> m_places;                           // of each write
 };
 
 std::string outcomeOf(const Answer& answer); // "ok", or the rejection's code and any detail

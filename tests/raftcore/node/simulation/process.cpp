@@ -71,6 +71,11 @@ NodeOptions Process::optionsOf(const Host& host)
         if (status().leader != leader || status().term != term)
             m_host.failure = "leaderChanged and status() disagree";
     };
+    options.observer = [this](const Observation& observation) {
+        const auto* snapshot = std::get_if<SnapshotNoted>(&observation);
+        if (snapshot != nullptr && snapshot->what == SnapshotNoted::What::Installed)
+            ++m_host.installedSnapshots;
+    };
     if (m_world.hasOwnMachine)
         options.stateMachine = [this] { return makeStore(); };
     return options;

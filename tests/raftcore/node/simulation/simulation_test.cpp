@@ -73,7 +73,7 @@ private Q_SLOTS:
 
     void aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain()
     {
-        const Outcome outcome = Operator::run(1'547);
+        const Outcome outcome = Operator::run(1'351, "only-founder");
         QVERIFY(outcome.slips.contains("only-founder"));
         QCOMPARE(outcome.failure, "");
     }

@@ -32,7 +32,7 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
         return encode(*whole);
     auto& link = std::get<wire::LinkDatagram>(decoded);
     if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
-        disks->keepsEntries = false;
+        disks->keepsEntries = disks->takesReminders = false;
         disks->provesAfter.reset();
         disks->past.clear();
         if (release < Release::WithoutProofs) {
@@ -149,6 +149,8 @@ void World::submit(Host& host, decltype(ClientRequest::body) body, Answered answ
     if (!host.process)
         return answered(RequestRejected{why::NodeDown{}});
     const auto* append = std::get_if<AppendRequest>(&body);
+    if (append != nullptr && watchAppend)
+        answered = watchAppend(host, *append, std::move(answered));
     const ClientRequest request{
         host.process->client(),
         host.process->expect(std::move(answered), append != nullptr ? append->entries.size() : 1),

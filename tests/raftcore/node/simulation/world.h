@@ -65,6 +65,7 @@ struct Host {
     Time diskHangsUntil{};
     std::deque<std::string> unread{}; // lines of its log
     bool wasAdded = false;            // so the log has its address
+    std::uint64_t installedSnapshots = 0;
 
     const NodeId& id() const { return options.id; }
     const UdpAddress& address() const { return options.members.at(options.id); }
@@ -108,7 +109,8 @@ public:
     // Sees each datagram, and returns how much longer it takes.
     std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;
     std::function<void(const Host&, Index, const Entry&, std::uint64_t stateHash)> applied;
-    std::uint64_t datagrams = 0, fingerprint = 0; // of all that were sent
+    std::function<Answered(Host&, const AppendRequest&, Answered)> watchAppend; // It wraps the callback.
+    std::uint64_t datagrams = 0, fingerprint = 0;                               // of all that were sent
 
 private:
     Time m_now{};

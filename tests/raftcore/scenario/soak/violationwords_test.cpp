@@ -71,8 +71,8 @@ private Q_SLOTS:
         QTest::newRow("logMatchingCheck") << 1 << onDisk;
         QTest::newRow("durableEntries") << 1 << onDisk;
         QTest::newRow("truncateOnConflictOnly") << 1 << "a node never deletes a committed entry";
-        QTest::newRow("commitWithinMatch") << 6 << "State Machine Safety (one committed entry per index)";
-        QTest::newRow("answerWhatWasAsked") << 4 << "a follower stores every entry up to its matchIndex";
+        QTest::newRow("commitWithinMatch") << 28 << "State Machine Safety (one committed entry per index)";
+        QTest::newRow("answerWhatWasAsked") << 19 << "a follower stores every entry up to its matchIndex";
         QTest::newRow("ownDiskCounts") << 3 << "committed entries are durable on a majority";
         QTest::newRow("commitOwnTermOnly") << 1 << "a leader counts replicas only for current-term entries";
         QTest::newRow("jointConsensus") << 24 << "the majorities of consecutive configurations overlap";
