@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 
 // Prints how many puts a second etcd's leader commits through the gRPC client. With "large", it puts
-// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds.
+// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. With "relay", it
+// is the client of one member, and carries out the commands that failover.py describes.
 //
 // usage: put OUTSTANDING SECONDS|large PORT PORT PORT
+// or:    put relay REQUEST_MS PORT
 package main
 
 import (
+	"bufio"
 	"context"
 	"fmt"
 	"log"
@@ -17,6 +20,7 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/clientv3"
+	"go.uber.org/zap"
 )
 
 func must[T any](value T, err error) T {
@@ -26,13 +30,18 @@ func must[T any](value T, err error) T {
 	return value
 }
 
+func connect(port string) *clientv3.Client {
+	logging := zap.NewProductionConfig()
+	logging.Level.SetLevel(zap.ErrorLevel) // The client would print a warning for each failed put.
+	return must(clientv3.New(clientv3.Config{Endpoints: []string{"127.0.0.1:" + port}, LogConfig: &logging}))
+}
+
 func leader(ports []string) *clientv3.Client {
 	limit, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	for k := 0; ; k++ {
-		endpoint := "127.0.0.1:" + ports[k%len(ports)]
-		client := must(clientv3.New(clientv3.Config{Endpoints: []string{endpoint}}))
-		if status := must(client.Status(limit, endpoint)); status.Leader == status.Header.MemberId {
+		client := connect(ports[k%len(ports)])
+		if status := must(client.Status(limit, client.Endpoints()[0])); status.Leader == status.Header.MemberId {
 			return client
 		}
 		client.Close()
@@ -62,7 +71,40 @@ func fillLargeState(client *clientv3.Client, clients int) {
 	fmt.Println(longest.Seconds() * 1000)
 }
 
+// The gRPC client repeats a put only if it had no connection to send it on, so the member gets it at most once.
+func putOnce(client *clientv3.Client, value string, timeout time.Duration) {
+	limit, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	if _, err := client.Put(limit, "key", value); err != nil {
+		fmt.Println("failed", value, err)
+	} else {
+		fmt.Println("accepted", value)
+	}
+}
+
+func printStatus(client *clientv3.Client) {
+	status := must(client.Status(context.Background(), client.Endpoints()[0]))
+	fmt.Println("status", status.Header.MemberId, status.Leader, status.RaftIndex)
+}
+
+func relay(client *clientv3.Client, timeout time.Duration) {
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		switch verb, value, _ := strings.Cut(lines.Text(), " "); verb {
+		case "write":
+			go putOnce(client, value, timeout)
+		case "status":
+			go printStatus(client)
+		default:
+			log.Fatal("unknown command: ", verb)
+		}
+	}
+}
+
 func main() {
+	if os.Args[1] == "relay" {
+		relay(connect(os.Args[3]), time.Duration(must(strconv.Atoi(os.Args[2])))*time.Millisecond)
+		return
+	}
 	outstanding := must(strconv.Atoi(os.Args[1]))
 	client := leader(os.Args[3:])
 	if os.Args[2] == "large" {
