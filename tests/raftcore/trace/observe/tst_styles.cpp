@@ -247,7 +247,7 @@ private:
             return VoteAccepted{term, false};
         }
         const auto& request = std::get<AppendEntries>(call.request);
-        const EntriesRejected rejection{told, request.prevLogIndex, Index(), Term(), call.round};
+        EntriesRejected rejection{told, request.prevLogIndex, Index(), Term(), call.round};
         if (term < node.term && !has(AcceptsOldLeader))
             return rejection;
         node.role = Role::Follower;
