@@ -34,7 +34,12 @@ void AnswerCheck::observe(const trace::Event& event)
     if (!m_isOurs)
         return;
     visitSealed(
-        [&](const auto& body) { on(event.node.isEmpty() ? noNode : m_world.place(event.node), body); },
+        [&](const auto& body) {
+            if constexpr (requires { this->on(body); })
+                on(body);
+            else if constexpr (requires { this->on(noNode, body); })
+                on(m_world.place(event.node), body);
+        },
         event.body);
 }
 
@@ -178,7 +183,7 @@ void AnswerCheck::on(NodeIndex place, const trace::PacketDelivered& delivered)
     }
 }
 
-void AnswerCheck::on(NodeIndex /*place*/, const trace::PacketLost& lost)
+void AnswerCheck::on(const trace::PacketLost& lost)
 {
     m_replies.erase(lost.id);
 }
@@ -206,14 +211,14 @@ void AnswerCheck::on(NodeIndex place, const trace::Applied& applied)
         node.changed = now();
 }
 
-void AnswerCheck::on(NodeIndex /*place*/, const trace::RuleSwitched& switched)
+void AnswerCheck::on(const trace::RuleSwitched& switched)
 {
     const std::optional<Rule> rule = ruleFromString(switched.name);
     m_mayLackNoOps = m_mayLackNoOps || rule == Rule::NoOpAtTermStart || rule == Rule::Shortcuts;
 }
 
 // The writes of Break it cause no no-op.
-void AnswerCheck::on(NodeIndex /*place*/, const trace::CommandGiven& given)
+void AnswerCheck::on(const trace::CommandGiven& given)
 {
     m_mayLackNoOps = m_mayLackNoOps || given.command.starts_with(R"({"do":"move")");
 }

@@ -48,18 +48,15 @@ private:
     void on(NodeIndex place, const trace::Responded& response);
     void on(NodeIndex place, const trace::PacketSent& sent);
     void on(NodeIndex place, const trace::PacketDelivered& delivered);
-    void on(NodeIndex place, const trace::PacketLost& lost);
+    void on(const trace::PacketLost& lost);
     void on(NodeIndex place, const trace::TimerFired& fired);
     void on(NodeIndex place, const trace::Applied& applied);
-    void on(NodeIndex place, const trace::RuleSwitched& switched);
-    void on(NodeIndex place, const trace::CommandGiven& given);
+    void on(const trace::RuleSwitched& switched);
+    void on(const trace::CommandGiven& given);
     void on(NodeIndex place, const TermChanged& change);
     void on(NodeIndex place, const SnapshotNoted& snapshot);
     void on(NodeIndex place, const TransferChanged& transfer);
     void on(NodeIndex place, const trace::Started& started);
-    template <class Other>
-    void on(NodeIndex /*place*/, const Other& /*body*/)
-    { }
 
     void noteContact(NodeIndex place, std::uint64_t event);
     void close(std::map<Key, Append>::iterator append);

@@ -306,6 +306,18 @@ private Q_SLOTS:
         QCOMPARE(tallyOf(asIfNew).violations, "answer-withheld ");
     }
 
+    // A file may lack the node of any event.
+    void theMonitorJudgesEventsWithoutANode()
+    {
+        const auto lab = playChaos(1, Corrections::always);
+        trace::TraceStore damaged(lab->trace()->header());
+        lab->trace()->forEach(1, 2'000, [&damaged](const trace::Event& event) {
+            damaged.append(event.t, event.n % 2 == 0 ? NodeId() : event.node, event.body);
+            return true;
+        });
+        QVERIFY(!check::checkTrace(damaged).violations.empty());
+    }
+
     void anOldRecordingReplaysAndItsForkResends()
     {
         const auto old = oldRecording();
