@@ -8,6 +8,7 @@
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/consensus/quorumrule.h"
 #include "raftcore/trace/filler.h"
+#include "raftcore/trace/observe/messages.h"
 
 #include <algorithm>
 #include <array>
@@ -377,6 +378,8 @@ Text nameOf(const raft::Message& message)
     const MessageKind kind = raft::kindOf(message);
     if (const auto* snapshot = std::get_if<raft::InstallSnapshot>(&message))
         return Narrator::messageName(kind) + " " + rangeUpTo(snapshot->lastIncludedIndex);
+    if (raft::trace::asksForResend(message)) // It is no reply yet.
+        return Narrator::packetName(message);
     switch (kind) {
     case MessageKind::VoteAccepted:
         return SceneTr::tr("vote");

@@ -430,16 +430,27 @@ private:
             else if (isResent(sent->msg))
                 add(tr("The request still has no answer. Only one copy of it can take effect."));
         }
-        const auto isNoOp = [](const EntryAppended* each) { return each->entry->type == EntryType::NoOp; };
-        const auto mayDemand =
-            Overloaded{[](const FollowerReply auto& reply) { return !reply.awaited.empty(); },
-                       [](const VoteAccepted&) { return true; }, [](const auto&) { return false; }};
-        const bool isDemanded = m_input.msg && std::visit(mayDemand, *m_input.msg);
-        if (isDemanded && m_run.knows(Known::Rules)
-            && !m_before.rulesOf(m_node->id).isOn(Rule::NoOpAtTermStart)
-            && std::ranges::any_of(all<EntryAppended>(), isNoOp))
+        if (appendsNoOpForClient())
             add(tr("A client waits for a write of an earlier term. Only a commit in this term can decide it, "
                    "so the leader appends a no-op."));
+    }
+
+    // A recovery or a membership change can make a leader append one too.
+    [[nodiscard]] bool appendsNoOpForClient() const
+    {
+        const auto isNoOp = [](const EntryAppended* each) { return each->entry->type == EntryType::NoOp; };
+        if (!m_input.msg || !m_run.knows(Known::Rules) || std::ranges::none_of(all<EntryAppended>(), isNoOp)
+            || m_before.rulesOf(m_node->id).isOn(Rule::NoOpAtTermStart))
+            return false;
+        // A follower asks for it with the number 0. A new leader needs no reminder of its own client.
+        const auto isAsked = [](const FollowerReply auto& reply) {
+            return std::ranges::count(reply.awaited, 0U) > 0;
+        };
+        const auto hasClient = [this](const VoteAccepted& /*vote*/) {
+            return std::ranges::count(m_before.requests, m_node->id, &PendingRequest::node) > 0
+                && !m_node->configuration.isJoint();
+        };
+        return std::visit(Overloaded{isAsked, hasClient, [](const auto&) { return false; }}, *m_input.msg);
     }
 
     // The last check decides. The consistency check and the leader's count are worth seeing when they pass, too.
