@@ -37,7 +37,7 @@ struct ResendDesk : Desk {
             return isIt(message) && !std::exchange(isDone, true);
         };
     }
-    // S1 appends the client's batch, and then nobody hears from it again.
+    // S1 appends the client's batch, and is then cut off.
     void strandAtFirstLeader(const char* data, const char* alsoAt = "")
     {
         drops = [to = NodeId(alsoAt)](const NodeId& from, const NodeId& receiver, const Message& message) {

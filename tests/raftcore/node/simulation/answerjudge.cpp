@@ -7,7 +7,7 @@ namespace raft::simulation {
 
 namespace {
 
-// So many later appends over so long a time leave room for a dozen resends, of which loss spares at least one.
+// These limits leave time for a dozen resends, so at least one gets through the loss.
 constexpr std::size_t minLaterAppends = 4;
 constexpr Duration minContact = 1s;
 
