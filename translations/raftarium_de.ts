@@ -3375,8 +3375,8 @@
         <translation>Geändertes Raft · %1</translation>
     </message>
     <message>
-        <source>Your settings cannot be saved in %1.</source>
-        <translation>Ihre Einstellungen lassen sich nicht in %1 speichern.</translation>
+        <source>Your settings cannot be saved in %1. The disk may be full, or the file may be protected.</source>
+        <translation>Ihre Einstellungen lassen sich nicht in %1 speichern. Vielleicht ist die Festplatte voll oder die Datei schreibgeschützt.</translation>
     </message>
 </context>
 <context>

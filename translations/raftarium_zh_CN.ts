@@ -3368,8 +3368,8 @@
         <translation>修改过的 Raft · %1</translation>
     </message>
     <message>
-        <source>Your settings cannot be saved in %1.</source>
-        <translation>无法将设置保存到 %1。</translation>
+        <source>Your settings cannot be saved in %1. The disk may be full, or the file may be protected.</source>
+        <translation>无法将设置保存到 %1。磁盘可能已满，或文件受写保护。</translation>
     </message>
 </context>
 <context>

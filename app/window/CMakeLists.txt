@@ -7,7 +7,9 @@ raftarium_library(app_window COLD
     common/complaint.cpp common/complaint.h
     common/filedialogs.cpp common/filedialogs.h
     common/languages.cpp common/languages.h
+    common/settingstext.cpp common/settingstext.h
     common/startoptions.cpp common/startoptions.h
+    common/storesettings.cpp common/storesettings.h
     common/tr.h
     common/verbplaces.cpp common/verbplaces.h
     common/windowcontext.h

@@ -3,6 +3,7 @@
 #include "app/window/common/languages.h"
 #include "app/window/common/startoptions.h"
 #include "app/window/endsignals.h"
+#include "app/window/common/storesettings.h"
 #include "app/window/mainwindow.h"
 #include "app/window/searchpath.h"
 #include "raftcore/outside/host/child.h"
@@ -136,6 +137,9 @@ int main(int argc, char** argv)
         closeDisplay();
     QApplication::setApplicationName(QStringLiteral("raftarium"));
     QApplication::setOrganizationName(QStringLiteral("Raftarium"));
+#if defined(Q_OS_UNIX) && !defined(Q_OS_DARWIN) // The others keep their settings in a database of the system.
+    QSettings::setDefaultFormat(app::checkedSettingsFormat());
+#endif
     QApplication::setApplicationDisplayName(QStringLiteral("Raftarium"));
     QApplication::setApplicationVersion(QStringLiteral(RAFTARIUM_VERSION));
     QApplication::setDesktopFileName(QStringLiteral("io.github.raftarium.Raftarium"));

@@ -49,6 +49,7 @@
 #include <QGuiApplication>
 #include <QCloseEvent>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QScreen>
 #include <QSettings>
 #include <QStatusBar>
@@ -362,6 +363,10 @@ void MainWindow::changeEvent(QEvent* event)
 
 void MainWindow::restoreLayout()
 {
+    onSettingsFailure(this, [this] {
+        if (!m_hasReportedSettings) // Each later use of the settings tries again.
+            m_context.warn(reportUnsavedSettings());
+    });
     QSettings settings;
     restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
     m_workspaces->restore();
@@ -387,7 +392,16 @@ void MainWindow::saveLayout()
     m_logs->save(settings);
     m_charts->save(settings);
     if (!storeSettings(settings))
-        m_context.warn(tr("Your settings cannot be saved in %1.").arg(QDir::toNativeSeparators(settings.fileName())));
+        m_context.warn(reportUnsavedSettings());
+}
+
+// The terminal gets the text once, because the status line may soon show something else.
+QString MainWindow::reportUnsavedSettings()
+{
+    const QString text = tr("Your settings cannot be saved in %1. The disk may be full, or the file may be protected.").arg(QDir::toNativeSeparators(QSettings().fileName()));
+    if (!std::exchange(m_hasReportedSettings, true))
+        complain(text);
+    return text;
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
@@ -408,7 +422,13 @@ void MainWindow::closeEvent(QCloseEvent* event)
         return;
     }
     m_lessons->presenter().leave();
+    const bool knewOfSettings = m_hasReportedSettings;
     saveLayout();
+    if (m_hasReportedSettings && !knewOfSettings) { // The status line goes with the window.
+        QMessageBox box(QMessageBox::Warning, QStringLiteral("Raftarium"), reportUnsavedSettings(), QMessageBox::Ok, this);
+        box.setTextFormat(Qt::PlainText);
+        box.exec();
+    }
     m_document.close(); // a recording that is not complete is told of while there is somebody to read it
     event->accept();
 }

@@ -81,6 +81,7 @@ private:
     void showRulesOff();
     QString kindOfRun() const; // for the title
     void saveLayout();
+    QString reportUnsavedSettings();
 
     ui::ThemeManager& m_themes;
     ui::Session m_session;
@@ -112,6 +113,7 @@ private:
     ui::RequestWatch m_requests;
     QTimer m_refusals; // now and then: strangers' datagrams are no events
     std::pair<std::size_t, raft::RaftTuning> m_told; // in the status line: how many nodes, and their timers
+    bool m_hasReportedSettings = false;
 };
 
 } // namespace app

@@ -51,8 +51,8 @@ Result<Inspected> inspectUntouched(const QString& database, const QString& besid
         return message::cannotWrite(besideFile, scratch.errorString());
     const QString copy = scratch.filePath(QStringLiteral("copy"));
     for (const auto& [from, to] : {std::pair(database, copy), std::pair(walOf(database), walOf(copy))}) {
-        if (QFile file(from); !file.copy(to))
-            return message::cannotRestore(from, message::systemReason(file));
+        if (const auto failure = tryToCopy(from, to))
+            return message::cannotRestore(from, *failure);
     }
     auto found = inspectAtOnce(copy, SqliteConnection::Access::ReadOnly);
     if (found)

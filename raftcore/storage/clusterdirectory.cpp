@@ -287,10 +287,9 @@ Result<Source> hold(NodeId node, const QString& path)
 Result<Ok> copyFiles(const QString& database, const QString& to)
 {
     for (const QString& path : filesOf(database)) {
-        QFile file(path);
         const QString copy = to + u'/' + QFileInfo(path).fileName();
-        if (!file.copy(copy))
-            return message::cannotWrite(copy, message::systemReason(file));
+        if (const auto failure = tryToCopy(path, copy))
+            return message::cannotWrite(copy, *failure);
     }
     return Ok{};
 }

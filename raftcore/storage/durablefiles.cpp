@@ -29,6 +29,18 @@ Result<Ok> moveDurably(const QString& from, const QString& to)
     return syncPath(QFileInfo(to).path());
 }
 
+std::optional<QString> tryToCopy(const QString& from, const QString& to)
+{
+    QFile file(from);
+    const qint64 size = file.size();
+    if (!file.copy(to))
+        return message::systemReason(file);
+    if (QFileInfo(to).size() >= size)
+        return std::nullopt;
+    QFile::remove(to);
+    return message::systemReason(ENOSPC);
+}
+
 Result<Ok> rewriteDurably(const QString& path)
 {
     constexpr qint64 blockBytes = 1 << 20;

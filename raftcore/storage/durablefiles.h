@@ -5,6 +5,8 @@
 
 #include <QString>
 
+#include <optional>
+
 namespace raft::storage {
 
 // A new or renamed file survives a power cut only when its contents and the directory that names it are synced.
@@ -13,6 +15,9 @@ Result<Ok> moveDurably(const QString& from,
                        const QString& to); // replaces `to`; syncs both file and directory
 QString newRandomId();                     // 16 hex digits from the system's generator
 QString temporaryNameFor(const QString& path); // in the same directory; it is random, so it is nobody else's
+
+// Returns why it has failed, if it has. QFile::copy() alone reports success when the end of the copy finds no room.
+std::optional<QString> tryToCopy(const QString& from, const QString& to);
 
 // Writes a file's own bytes over it and syncs it. After a failed fsync, a second fsync alone would write nothing.
 Result<Ok> rewriteDurably(const QString& path);

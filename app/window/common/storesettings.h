@@ -3,13 +3,19 @@
 
 #include <QSettings>
 
+#include <functional>
+
 namespace app {
 
+// Before Qt 6.8.2, QSettings replaces its file with a part of the new one when the disk runs full, and reports no error
+// (QTBUG-132332). Only a format of our own gets to check the write. This one has the file and the text of Qt's native
+// format on Linux, and QSettings still locks the file and merges the changes of several windows.
+QSettings::Format checkedSettingsFormat();
+
+// Calls `failed` from the event loop whenever that format could not write, for as long as `context` lives.
+void onSettingsFailure(QObject* context, std::function<void()> failed);
+
 // Writes the changes now, and returns whether that worked. QSettings would write them later, and drop the error.
-[[nodiscard]] inline bool storeSettings(QSettings& settings)
-{
-    settings.sync();
-    return settings.status() != QSettings::AccessError;
-}
+[[nodiscard]] bool storeSettings(QSettings& settings);
 
 } // namespace app

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-foreach(name scenarios forks experiments whatif names complaints start runs)
+foreach(name scenarios forks experiments whatif names complaints start runs settingsfile)
   raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window)
 endforeach()
 set_tests_properties(app_window_runs PROPERTIES TIMEOUT 600) # Go compiles its library for virtual time.

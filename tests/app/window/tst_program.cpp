@@ -33,6 +33,33 @@ private Q_SLOTS:
         QCOMPARE(disks(), QStringList());
     }
 
+#ifdef Q_OS_LINUX
+    // The limit on a file's size stands for a disk that is nearly full. Opening a file adds it to the recent ones.
+    void aFullDiskLeavesTheSettingsWhole()
+    {
+        QTemporaryDir folder;
+        QFile settings(folder.filePath(QStringLiteral("Raftarium/raftarium.conf")));
+        const QByteArray before = "[lessons]\ncompleted=" + QByteArray(3'000, 'x') + '\n';
+        QVERIFY(QDir(folder.path()).mkdir(QStringLiteral("Raftarium")) && settings.open(QIODevice::WriteOnly));
+        QCOMPARE(settings.write(before), before.size());
+        settings.close();
+        QProcess program;
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        for (const char* name : {"TMPDIR", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"})
+            environment.insert(QString::fromLatin1(name), folder.path());
+        environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
+        program.setProcessEnvironment(environment);
+        program.start("sh", {"-c", "trap '' XFSZ; ulimit -f 1; exec \"$@\"", "sh", testclass::buildPath("bin/raftarium"), "--language", "en",
+                             testclass::sourcePath("tests/app/page/release-0.5.0/pinned.raftlog")});
+        QByteArray errors;
+        QTRY_VERIFY_WITH_TIMEOUT((errors += program.readAllStandardError()).contains("Your settings cannot be saved"), 30'000);
+        program.terminate();
+        QVERIFY(program.waitForFinished(30'000));
+        QVERIFY(settings.open(QIODevice::ReadOnly));
+        QCOMPARE(settings.readAll(), before);
+    }
+#endif
+
     void withoutADisplayItSaysSo()
     {
         QProcess program;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/golab/virtual/labbuild.h"
 
+#include "raftcore/files/output.h"
 #include "raftcore/outside/golab/govet.h"
 #include "raftcore/outside/golab/laboverlay.h"
 #include "raftcore/outside/golab/labsources.h"
@@ -11,7 +12,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QStandardPaths>
 
 namespace raft::outside {
@@ -51,12 +51,11 @@ QString cachedToolPath(const Sources& files, const QString& goVersion)
 // A failure only costs the next run some time. Other runs see the whole file or none.
 void keepTool(const QString& tool, const QString& cached)
 {
-    QSaveFile file(cached);
-    if (cached.isEmpty() || !QDir().mkpath(QFileInfo(cached).path()) || !file.open(QIODevice::WriteOnly))
+    if (cached.isEmpty() || !QDir().mkpath(QFileInfo(cached).path()))
         return;
-    file.setPermissions(QFile::permissions(tool));
-    file.write(contentOf(tool));
-    file.commit();
+    // The file counts only once it is executable.
+    if (files::writeFile(cached.toStdString(), contentOf(tool).toStdString()))
+        QFile::setPermissions(cached, QFile::permissions(tool));
 }
 
 // One attempt, in a folder of its own. raftcore/outside/golab/shim/virtual/tool/main.go describes that folder.
