@@ -7,5 +7,5 @@ raftarium_library(raftcore_node
   SOURCES
     addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
     fragments.cpp health.cpp keepalive.cpp loghistory.cpp marks.cpp newcluster.cpp noderecorder.cpp operatorlog.cpp
-    peers.cpp peershistories.cpp peersreceiving.cpp raftnode.cpp roster.cpp subscriptions.cpp udpnode.cpp
+    peers.cpp peershistories.cpp peersreceiving.cpp raftnode.cpp roster.cpp sendwindow.cpp subscriptions.cpp udpnode.cpp
   LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

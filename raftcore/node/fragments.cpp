@@ -8,8 +8,6 @@ namespace raft {
 
 namespace {
 
-// The smallest window fits the smallest usual socket buffer. It also keeps a lossy link from slowing to a crawl.
-constexpr std::size_t minWindowBytes = 48U << 10U, maxWindowBytes = 512U << 10U;
 // How far a sender may run ahead of the first missing piece.
 constexpr std::size_t maxAheadPieces = 4'096, maxAheadBytes = 2U << 20U;
 constexpr Duration minFragmentTimeout{10'000}, maxFragmentTimeout{1'000'000};
@@ -19,7 +17,7 @@ constexpr Duration minFragmentTimeout{10'000}, maxFragmentTimeout{1'000'000};
 FragmentSender::FragmentSender(std::uint64_t stream, std::size_t pieceBytes)
     : m_stream(stream)
     , m_pieceBytes(pieceBytes)
-    , m_window(minWindowBytes)
+    , m_window(pieceBytes)
 { }
 
 FragmentSender::Identity FragmentSender::identityOf(const Message& message)
@@ -27,7 +25,9 @@ FragmentSender::Identity FragmentSender::identityOf(const Message& message)
     Identity identity{kindOf(message), termOf(message)};
     std::tie(identity.place, identity.extent) = std::visit<std::pair<std::uint64_t, std::uint64_t>>(
         Overloaded{[](const AppendEntries& m) { return std::pair(m.prevLogIndex.value(), m.entries.size()); },
-                   [](const InstallSnapshot& m) { return std::pair(m.offset, m.data.length); },
+                   [](const InstallSnapshot& m) {
+                       return std::pair(m.lastIncludedIndex.value(), m.data.length == 0 ? 0 : m.offset + 1);
+                   },
                    [](const Forward& m) { return std::pair(m.request, m.from.value()); },
                    [](const ForwardResult& m) { return std::pair(m.request, m.lastIndex.value()); },
                    [](const auto&) { return std::pair(0U, 0U); }},
@@ -90,9 +90,10 @@ void FragmentSender::acknowledge(const wire::FragmentReceived& reply, Time now)
     if (Piece* piece = unacknowledged(reply.number)) {
         piece->isAcknowledged = true;
         --m_inFlight;
-        m_window = std::min(m_window + m_pieceBytes / 4, maxWindowBytes);
-        if (piece->round == reply.round)
+        if (piece->round == reply.round) {
             measure(now - piece->sentAt);
+            m_window.acknowledged(now - piece->sentAt, reply.round, m_inFlight);
+        }
     }
     for (; m_base < reply.next && !m_pieces.empty(); ++m_base) {
         m_inFlight -= m_pieces.front().isAcknowledged ? 0U : 1U;
@@ -150,14 +151,14 @@ void FragmentSender::transmit(Time now, const std::function<void(const wire::Fra
         if (piece->round >= m_answeredRound) {
             m_quietSince = now;
             ++m_probes;
-        } else if (piece->round > m_slowedIn) { // all losses of one flight count as one
-            m_slowedIn = m_round;
-            m_window = std::max(m_window / 2, minWindowBytes);
+        } else {
+            m_window.lost(piece->round, m_round);
         }
         send(stamp(m_order.front(), now));
     }
-    while (!m_queue.empty() && m_base + m_pieces.size() < m_queue.back().end
-           && m_inFlight * m_pieceBytes < m_window
+    if (!m_queue.empty())
+        m_window.beforeSending(now, m_inFlight, m_round);
+    while (!m_queue.empty() && m_base + m_pieces.size() < m_queue.back().end && m_window.hasRoom(m_inFlight)
            && m_pieces.size() < std::min(maxAheadPieces, maxAheadBytes / m_pieceBytes)) {
         m_pieces.emplace_back();
         ++m_inFlight;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/sendwindow.h"
 #include "raftcore/wire/link.h"
 
 #include <deque>
@@ -67,11 +68,10 @@ private:
     std::deque<Piece> m_pieces;        // that were sent, from m_base on
     std::deque<std::uint64_t> m_order; // in which they were sent last
     std::size_t m_inFlight = 0;        // pieces
-    std::size_t m_window;              // bytes
+    SendWindow m_window;
     std::optional<Duration> m_roundTrip;
     Duration m_deviation{}, m_timeout{100'000};
     std::uint64_t m_round = 0, m_answeredRound = 0;
-    std::uint64_t m_slowedIn = 0; // the round in which the window last shrank
     Time m_progressAt{}, m_quietSince{};
     int m_probes = 0; // since the last reply
 };
