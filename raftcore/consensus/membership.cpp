@@ -171,7 +171,8 @@ bool Raft::isCaughtUp(Step& step, CatchUp& newcomer)
                                               why::CaughtUp{newcomer.peer, newcomer.round, took}});
         return true;
     }
-    if (newcomer.round == 0 || (progress->match >= newcomer.target && newcomer.round < maxRounds)) {
+    const bool hasRoundsLeft = newcomer.round < maxRounds || m_options.waitsForSlowNewcomers;
+    if (newcomer.round == 0 || (progress->match >= newcomer.target && hasRoundsLeft)) {
         ++newcomer.round;
         newcomer.target = m_log.lastIndex();
         newcomer.since = step.now;
@@ -213,7 +214,9 @@ void Raft::continueChange(Step& step)
         const Duration took = step.now - newcomer.since;
         const Progress* const progress = progressOf(newcomer.peer);
         const bool isTooSlow = newcomer.round >= maxRounds && progress != nullptr && progress->match >= newcomer.target;
-        if (isTooSlow || progress == nullptr || took > maxTimeouts * m_options.electionTimeoutMax) {
+        const bool waits = m_options.waitsForSlowNewcomers && progress != nullptr;
+        const Duration inVain = waits ? std::min(took, step.now - progress->advancedAt) : took;
+        if (isTooSlow || progress == nullptr || inVain > maxTimeouts * m_options.electionTimeoutMax) {
             const Why why = why::CatchUpFailed{newcomer.peer, newcomer.round, took};
             step.out.emplace_back(MembersChanging{MembersChanging::What::GivenUp, newcomer.peer, newcomer.round, {}, why});
             leader->change.reset(); // they stay learners; whoever asked may try again

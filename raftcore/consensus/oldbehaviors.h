@@ -16,7 +16,9 @@ enum class OldBehavior : std::uint8_t {
     StaleRounds,         // RaftOptions::repeatsStaleRounds
     LenientPreVotes,     // RaftOptions::lenientPreVotes
     UnconfirmedRefusals, // ReplicaOptions::refusesUnconfirmed and RaftOptions::mixesQuorums
-    ForwardsOnce,        // An append outside a session is never resent, and a transfer refuses appends.
+    // An append outside a session is never resent, and a transfer refuses appends. A retry whose reply is gone is told
+    // that its client has acknowledged it.
+    ForwardsOnce,
 };
 
 struct OldBehaviorInfo {

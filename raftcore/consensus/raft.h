@@ -177,6 +177,11 @@ struct RaftOptions : RaftTuning {
     // majority, behaves as if the others were recovering their disks.
     bool mixesQuorums = false;
     std::array<bool, oldBehaviors.size()> otherOldBehaviors{}; // those without a field above; use has() and set()
+    // While large batches are allowed, a snapshot travels in messages of this size, and so do the entries for a follower
+    // that is far behind. The host must pace their pieces, and repeat the lost ones. 0 = each message fits a datagram.
+    std::size_t maxBulkBytes = 0;
+    // A new member is given up only when it makes no progress, and not after ten rounds (dissertation §4.2.1).
+    bool waitsForSlowNewcomers = false;
 
     bool has(OldBehavior behavior) const;
     void set(OldBehavior behavior, bool isOld);
@@ -247,6 +252,10 @@ public:
     void setBytesBetweenSnapshots(std::uint64_t bytes) { m_bytesBetweenSnapshots = bytes; }
     // Takes other data for the newest snapshot. The log is not compacted until that is on the disk.
     void amendSnapshot(SnapshotPtr snapshot);
+    // Is asked about each snapshot that has arrived whole. If it says no, this node keeps its log, and stays behind
+    // until a leader sends other data.
+    using SnapshotCheck = std::function<bool(const NodeId& sender, const SnapshotPtr& snapshot)>;
+    void setSnapshotCheck(SnapshotCheck check) { m_acceptsSnapshot = std::move(check); }
     // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
     void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
     void end(OldBehavior behavior) { m_options.set(behavior, false); }
@@ -443,6 +452,9 @@ private:
     bool isTooMuchToKeep(Index after) const;
     const Placed& configurationAsOf(Index index) const;
     bool sendSnapshot(Step& step, Progress& progress); // false when the log serves it
+    bool sendsBulk() const { return m_allowsLargeBatches && m_options.maxBulkBytes > 0; }
+    std::uint64_t chunkBytes() const;
+    bool isAnswering(const Step& step, const Progress& progress) const;
     void beginTransfer(Step& step, Progress& progress);
     void resendSnapshot(Step& step, Progress& progress);
     void sendChunks(Step& step, Progress& progress);
@@ -452,7 +464,8 @@ private:
     bool isChunkSound(Step& step, const NodeId& from, const InstallSnapshot& chunk);
     void acknowledgeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk);
     bool takeChunk(Step& step, const NodeId& from, const InstallSnapshot& chunk);
-    void install(Step& step, const NodeId& from);
+    SnapshotPtr takeWholeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk); // null: it is refused
+    void install(Step& step, const NodeId& from, SnapshotPtr snapshot);
     void takeConfigurationOf(Step& step, const Snapshot& snapshot);
     void snapshotReceived(Step& step, const NodeId& from, const SnapshotReceived& reply);
 
@@ -496,6 +509,7 @@ private:
     void replicateTo(Step& step, Progress& progress);
     void sendEntries(Step& step, Progress& progress);
     Index lastOfMessage(Index from, std::size_t& bytes) const;
+    Index lastOfBatches(Index from, Index until, std::size_t maxBytes, std::size_t& bytes) const;
     void entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted& reply);
     void entriesRejected(Step& step, const NodeId& from, const EntriesRejected& reply);
     Index stepBack(const Progress& progress, const EntriesRejected& reply) const;
@@ -515,6 +529,7 @@ private:
 
     RaftOptions m_options;
     DrawElectionTimeout m_draw;
+    SnapshotCheck m_acceptsSnapshot;
     bool m_allowsLargeBatches = false;
     std::string m_noOpData;
 
@@ -543,6 +558,7 @@ private:
         std::vector<std::pair<std::uint64_t, std::uint64_t>> have; // from … to, sorted, not touching
         std::uint64_t whole = 0;    // the bytes before are all there …
         std::uint32_t crc = 0;      // … and this is their checksum
+        bool isRefused = false;     // It has arrived whole, and `data` is gone.
     };
     std::optional<Partial> m_partial;
 

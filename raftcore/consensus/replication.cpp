@@ -161,13 +161,26 @@ void Raft::sendEntries(Step& step, Progress& progress)
     noteProgress(step, progress);
 }
 
-// As many entries as fit one datagram, but whole batches only, and at least one of them.
+// As many entries as fit one datagram. Only a few such messages may be on their way, which is too slow for a follower
+// that lacks more committed entries than they hold.
 Index Raft::lastOfMessage(Index from, std::size_t& bytes) const
+{
+    if (sendsBulk() && from < m_commitIndex) {
+        const Index last = lastOfBatches(from, m_commitIndex, m_options.maxBulkBytes, bytes);
+        const bool isFarBehind = last < m_commitIndex || bytes > m_options.maxInflightMessages * m_options.maxAppendBytes;
+        if (isFarBehind)
+            return last;
+    }
+    return lastOfBatches(from, m_log.lastIndex(), m_options.maxAppendBytes, bytes);
+}
+
+// Whole batches only, and at least one of them. The last one begins at `until` or before.
+Index Raft::lastOfBatches(Index from, Index until, std::size_t maxBytes, std::size_t& bytes) const
 {
     const Index end = m_log.lastIndex();
     Index last = from.previous();
     bytes = 0;
-    while (last < end) {
+    while (last < until) {
         Index batchEnd = last.next();
         const Entry* entry = m_log.at(batchEnd).get();
         std::size_t batchBytes = encodedSize(*entry);
@@ -176,7 +189,7 @@ Index Raft::lastOfMessage(Index from, std::size_t& bytes) const
             entry = m_log.at(batchEnd).get();
             batchBytes += encodedSize(*entry);
         }
-        if (last >= from && bytes + batchBytes > m_options.maxAppendBytes)
+        if (last >= from && bytes + batchBytes > maxBytes)
             break;
         bytes += batchBytes;
         last = batchEnd;
@@ -225,8 +238,10 @@ void Raft::entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted
         forgetInflight(*progress);
         progress->next = progress->match.next();
     }
-    if (progress->match > oldMatch)
+    if (progress->match > oldMatch) {
         progress->matchedIn = std::get<Leader>(m_role).round;
+        progress->advancedAt = step.now;
+    }
     if (progress->match != oldMatch || progress->next != oldNext || progress->state != oldState)
         noteProgress(step, *progress);
     if ((progress->match > oldMatch || countsAgain) && progress->match > m_commitIndex)

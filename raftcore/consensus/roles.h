@@ -90,6 +90,7 @@ struct Progress {
     std::optional<KeptEntries> kept;
     std::optional<Time> heardAt; // of its latest answer
     Index sentUpTo;              // without pipelining: the last entry sent since the last rejection
+    Time advancedAt{};           // when it last reported more entries, or more of a snapshot
 
     bool answeredSince(Time time) const { return heardAt && *heardAt >= time; }
 };

@@ -4,6 +4,7 @@
 #include "raftcore/consensus/assertions.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft {
 
@@ -115,10 +116,17 @@ void Raft::keepEntriesFor(Progress& progress) const
         progress.kept = KeptEntries{2 * distance(progress.match, m_log.lastIndex()) + slack, progress.kept.has_value()};
 }
 
+// A bulk transfer may have taken minutes, so a few lost heartbeats must not waste it.
+bool Raft::isAnswering(const Step& step, const Progress& progress) const
+{
+    constexpr int timeoutsForBulk = 10;
+    return progress.answeredSince(step.now - (sendsBulk() ? timeoutsForBulk : 1) * m_options.electionTimeoutMax);
+}
+
 // One follower must not make the log grow without bound. It gets a newer snapshot instead.
 void Raft::limitKeptEntries(Step& step, Progress& progress)
 {
-    if (progress.kept && !progress.answeredSince(step.now - m_options.electionTimeoutMax))
+    if (progress.kept && !isAnswering(step, progress))
         progress.kept.reset();
     if (progress.transfer) {
         if (!m_options.legacyBehavior && isTooMuchToKeep(progress.transfer->snapshot->index)) {
@@ -182,8 +190,10 @@ void Raft::resendSnapshot(Step& step, Progress& progress)
     const bool isStuck = quiet >= patience + transfer.lateBy;
     // A newer one takes its place only now: otherwise a busy leader would begin anew for ever.
     // On a long link, the follower may still be answering earlier rounds, so the transfer has not failed.
-    const bool isUnderWay = !m_options.legacyBehavior && progress.ackedRound <= transfer.lastRound
-        && progress.answeredSince(step.now - 2 * m_options.heartbeatInterval);
+    // On a slow one, a bulk chunk takes many rounds.
+    const bool isUnderWay = sendsBulk() ? isAnswering(step, progress)
+        : !m_options.legacyBehavior && progress.ackedRound <= transfer.lastRound
+            && progress.answeredSince(step.now - 2 * m_options.heartbeatInterval);
     if (isStuck && !isUnderWay && quiet >= 2 * patience + transfer.lateBy && m_snapshot->index > transfer.snapshot->index) {
         progress.next = progress.match.next();
         beginTransfer(step, progress);
@@ -194,16 +204,23 @@ void Raft::resendSnapshot(Step& step, Progress& progress)
         transfer.window = 1;
         transfer.repeats = 0;
         sendChunks(step, progress);
+        if (sendsBulk()) // That chunk is too large to serve as the heartbeat.
+            sendChunk(step, progress, transfer.received, 0);
     } else {
         sendChunk(step, progress, transfer.received, 0);
     }
+}
+
+std::uint64_t Raft::chunkBytes() const
+{
+    return std::max<std::uint64_t>(sendsBulk() ? m_options.maxBulkBytes : m_options.maxChunkBytes, 1);
 }
 
 void Raft::sendChunks(Step& step, Progress& progress)
 {
     SnapshotTransfer& transfer = *progress.transfer;
     const std::uint64_t total = transfer.snapshot->data.size();
-    const std::uint64_t chunk = std::max<std::uint64_t>(m_options.maxChunkBytes, 1);
+    const std::uint64_t chunk = chunkBytes();
     const std::uint64_t window = std::clamp<std::uint64_t>(transfer.window, 1, std::max<std::uint64_t>(m_options.maxInflightChunks, 1));
     while (transfer.next < total && transfer.next < transfer.received + window * chunk) {
         const std::uint64_t size = std::min(chunk, total - transfer.next);
@@ -265,6 +282,7 @@ void Raft::snapshotReceived(Step& step, const NodeId& from, const SnapshotReceiv
     if (reply.round != 0) // Round 0 answers a chunk of an earlier term, so it does not measure the link's delay.
         transfer.lateBy = std::max(transfer.lateBy, std::min(round - reply.round, mostPatience));
     if (reply.offset > transfer.received) {
+        progress->advancedAt = step.now;
         transfer.received = reply.offset;
         transfer.next = std::max(transfer.next, transfer.received);
         transfer.lastRound = round;
@@ -281,7 +299,7 @@ void Raft::snapshotReceived(Step& step, const NodeId& from, const SnapshotReceiv
         sendChunks(step, *progress);
     } else if (transfer.received == transfer.snapshot->data.size()) {
         transfer.lastRound = round; // it holds all of it, and waits for its disk
-    } else if (++transfer.repeats == 3 && transfer.next > transfer.received) {
+    } else if (!sendsBulk() && ++transfer.repeats == 3 && transfer.next > transfer.received) {
         // What was sent behind it arrives: the chunk itself is lost.
         const std::uint64_t rest = transfer.next - transfer.received;
         transfer.window = std::max<std::uint64_t>(transfer.window / 2, 2);
@@ -305,9 +323,10 @@ void Raft::installSnapshot(Step& step, const NodeId& from, const InstallSnapshot
         advanceCommit(step, chunk.lastIncludedIndex,
                       why::LeaderCommit{from, chunk.lastIncludedIndex, chunk.lastIncludedIndex});
     if (chunk.lastIncludedIndex > m_commitIndex) {
-        if (!takeChunk(step, from, chunk))
+        SnapshotPtr whole = takeChunk(step, from, chunk) ? takeWholeSnapshot(step, from, chunk) : nullptr;
+        if (!whole)
             return;
-        install(step, from);
+        install(step, from, std::move(whole));
     } else if (m_partial && m_partial->head.lastIncludedIndex <= m_commitIndex) {
         m_partial.reset();
     }
@@ -405,22 +424,30 @@ bool Raft::takeChunk(Step& step, const NodeId& from, const InstallSnapshot& chun
     return false;
 }
 
+// The sender of a refused snapshot is told that nothing is missing, so it sends only heartbeats from then on.
+SnapshotPtr Raft::takeWholeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk)
+{
+    Partial& partial = *m_partial;
+    if (!partial.isRefused) {
+        const InstallSnapshot& head = partial.head;
+        auto snapshot = std::make_shared<const Snapshot>(Snapshot{head.lastIncludedIndex, head.lastIncludedTerm, head.configuration,
+                                                                  head.configurationIndex, head.stateHash,
+                                                                  std::exchange(partial.data, {}), head.crc});
+        if (!m_acceptsSnapshot || m_acceptsSnapshot(from, snapshot)) {
+            m_partial.reset();
+            return snapshot;
+        }
+        partial.isRefused = true;
+    }
+    reply(step, from, SnapshotReceived{m_currentTerm, chunk.lastIncludedIndex, chunk.lastIncludedTerm, chunk.total, chunk.round});
+    return nullptr;
+}
+
 // Figure 13: the log does not hold what the snapshot ends with, so all of it goes (some of it may contradict the
 // snapshot), and the state machine begins anew. One write does both.
-void Raft::install(Step& step, const NodeId& from)
+void Raft::install(Step& step, const NodeId& from, SnapshotPtr snapshot)
 {
     const Index ownNext = m_log.lastIndex().next();
-    Partial partial = std::move(*m_partial);
-    m_partial.reset();
-    auto snapshot = std::make_shared<Snapshot>();
-    snapshot->index = partial.head.lastIncludedIndex;
-    snapshot->term = partial.head.lastIncludedTerm;
-    snapshot->configuration = std::move(partial.head.configuration);
-    snapshot->configurationIndex = partial.head.configurationIndex;
-    snapshot->stateHash = partial.head.stateHash;
-    snapshot->data = std::move(partial.data);
-    snapshot->crc = partial.head.crc;
-
     RAFT_ASSERT(snapshot->index > m_commitIndex);
     RAFT_ASSERT(snapshot->term <= m_currentTerm);
     RAFT_ASSERT(m_log.termAt(snapshot->index) != snapshot->term);
