@@ -71,11 +71,37 @@ private Q_SLOTS:
             QVERIFY2(made[slip] >= runs / 100, std::string(slip).c_str());
     }
 
+    // The founder has lost its file, and is cut off until about the time at which it elects itself.
     void aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain()
     {
-        const Outcome outcome = Operator::run(1'351, "only-founder");
-        QVERIFY(outcome.slips.contains("only-founder"));
-        QCOMPARE(outcome.failure, "");
+        int stopped = 0;
+        for (int cutMs = 100; cutMs < 300; ++cutMs) {
+            World world(static_cast<std::uint64_t>(cutMs));
+            world.applied = [](const Host&, raft::Index, const raft::Entry&, std::uint64_t) { };
+            foundThree(world);
+            Host& founder = world.hosts[0];
+            founder.options.members = {{founder.id(), founder.address()}};
+            for (Host& host : world.hosts) {
+                host.options.joins = &host != &founder;
+                world.start(host);
+                world.administer(founder, raft::client::AddMember{host.id(), host.address()},
+                                 [](const raft::Answer&) { });
+                world.run(1s);
+            }
+            world.kill(founder);
+            world.run(1s);
+            founder.file.reset();
+            founder.side = 1;
+            world.weather.maxDelay = 20ms;
+            world.start(founder);
+            world.run(cutMs * 1ms);
+            founder.side = 0;
+            const auto hasRejoined = [&] { return founder.status().members.size() == 3; };
+            QVERIFY2(world.runUntil([&] { return founder.failure || hasRejoined(); }, 10s),
+                     qPrintable(QString::number(cutMs)));
+            stopped += founder.failure ? 1 : 0;
+        }
+        QVERIFY(stopped > 0 && stopped < 200);
     }
 
     void aSeedRepeatsItsRun()
