@@ -631,10 +631,6 @@
         <translation>Die Datei dieses Knotens passt nicht zu dem Cluster, den %1 führt, und enthält keine Daten. Verschieben Sie die Dateien des Knotens und starten Sie ihn mit lostFile.</translation>
     </message>
     <message>
-        <source>its snapshot is of another state machine</source>
-        <translation>ihr Snapshot stammt von einer anderen Zustandsmaschine</translation>
-    </message>
-    <message>
         <source>its state is larger than 1 GiB</source>
         <translation>ihr Zustand ist größer als 1 GiB</translation>
     </message>
@@ -723,10 +719,6 @@
         <translation>Aus einer Sicherung entsteht ein Cluster mit einem einzigen Knoten. Nennen Sie nur diesen Knoten als Mitglied, und fügen Sie die anderen hinzu, sobald er läuft.</translation>
     </message>
     <message>
-        <source>Warning: the leader&apos;s snapshot has none of the entries %1 to %2. If a member of release 0.7.0 or earlier has compacted them, those that were no key-value commands are lost here. This node keeps its entries before %1. Upgrade all members.</source>
-        <translation>Warnung: Der Snapshot des Leaders enthält keinen der Einträge %1 bis %2. Falls ein Mitglied der Version 0.7.0 oder älter sie kompaktiert hat, sind hier alle verloren, die keine Schlüssel-Wert-Befehle waren. Dieser Knoten behält seine Einträge vor %1. Aktualisieren Sie alle Mitglieder.</translation>
-    </message>
-    <message>
         <source>A plain log has no state machine. Set plainLog or stateMachine, but not both.</source>
         <translation>Ein reines Log hat keine Zustandsmaschine. Setzen Sie plainLog oder stateMachine, aber nicht beides.</translation>
     </message>
@@ -741,6 +733,54 @@
     <message>
         <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
         <translation>Der Cluster ist noch kein reines Log, weil sein Speicher Schlüssel enthält, etwa %1. Löschen Sie sie mit del, oder starten Sie diesen Knoten ohne plainLog. Bis dahin erstellt er keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>it is of a plain log, or has kept entries, so it takes no state machine; restore it without the option stateMachine</source>
+        <translation>sie gehört zu einem reinen Log oder enthält aufbewahrte Einträge und verträgt daher keine Zustandsmaschine; stellen Sie sie ohne die Option stateMachine wieder her</translation>
+    </message>
+    <message>
+        <source>its snapshot is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
+        <translation>ihr Snapshot stammt von einer anderen Zustandsmaschine; stellen Sie sie mit der stateMachine ihres Clusters wieder her, oder ohne, falls er keine hatte</translation>
+    </message>
+    <message>
+        <source>its store has keys, such as %1, which a plain log would discard; restore it without plainLog, and delete them first</source>
+        <translation>ihr Speicher enthält Schlüssel, etwa %1, die ein reines Log verwerfen würde; stellen Sie sie ohne plainLog wieder her, und löschen Sie zuerst die Schlüssel</translation>
+    </message>
+    <message>
+        <source>Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value commands are lost here. This node keeps its entries before %2.</source>
+        <translation>Warnung: Der Snapshot von %1 enthält keinen der Einträge %2 bis %3. Alle, die keine Schlüssel-Wert-Befehle waren, sind hier verloren. Dieser Knoten behält seine Einträge vor %2.</translation>
+    </message>
+    <message>
+        <source>%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.</source>
+        <translation>Auf %1 läuft Version 0.7.0 oder älter, die keine Einträge aufbewahrt. Aktualisieren Sie dieses Mitglied.</translation>
+    </message>
+    <message>
+        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
+        <translation>Dieser Knoten lehnt den Snapshot von %1 ab, weil darin Einträge fehlen, die aufbewahrt werden müssen. Er bleibt im Rückstand, bis ein anderes Mitglied Leader ist. Falls %1 mit der Option stateMachine lief, starten Sie dieses Mitglied ohne sie, mit einer neuen Datei und lostFile.</translation>
+    </message>
+    <message>
+        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most voters agree, this node takes no snapshots.</source>
+        <translation>%1 hat die Option stateMachine, %2 aber nicht. Geben Sie allen Mitgliedern dieselbe. Bis die Mehrheit der Stimmberechtigten übereinstimmt, erstellt dieser Knoten keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>This cluster holds both key-value commands and other entries. Snapshots keep the other entries, and discard the commands, even one such as &quot;get milk&quot;. If the cluster is meant to be a log, set the option plainLog.</source>
+        <translation>Dieser Cluster enthält sowohl Schlüssel-Wert-Befehle als auch andere Einträge. Snapshots bewahren die anderen Einträge auf und verwerfen die Befehle, auch einen wie „get milk“. Wenn der Cluster ein Log sein soll, setzen Sie die Option plainLog.</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog. Until then, it takes no snapshots.</source>
+        <translation>Der Cluster ist noch kein reines Log, weil %1 die Option stateMachine hat. Entfernen Sie dort diese Option, oder starten Sie diesen Knoten ohne plainLog. Bis dahin erstellt er keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>This node has the option stateMachine, but its cluster has none, and keeps entries that this node would discard. Start it without stateMachine.</source>
+        <translation>Dieser Knoten hat die Option stateMachine, sein Cluster aber nicht. Der Cluster bewahrt Einträge auf, die dieser Knoten verwerfen würde. Starten Sie ihn ohne stateMachine.</translation>
+    </message>
+    <message>
+        <source>This node has the option plainLog, but its cluster has a state machine. Start it with the cluster&apos;s stateMachine instead.</source>
+        <translation>Dieser Knoten hat die Option plainLog, aber sein Cluster hat eine Zustandsmaschine. Starten Sie ihn stattdessen mit der stateMachine des Clusters.</translation>
+    </message>
+    <message>
+        <source>This node lacks the option stateMachine, which its cluster has. Start it with the cluster&apos;s stateMachine.</source>
+        <translation>Diesem Knoten fehlt die Option stateMachine, die sein Cluster hat. Starten Sie ihn mit der stateMachine des Clusters.</translation>
     </message>
 </context>
 <context>
@@ -26666,6 +26706,10 @@ ab %2</translation>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>the session no longer keeps the reply to request %1</source>
+        <translation>die Sitzung bewahrt die Antwort auf Anfrage %1 nicht mehr auf</translation>
     </message>
 </context>
 <context>

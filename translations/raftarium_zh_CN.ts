@@ -631,10 +631,6 @@
         <translation>本节点的文件与 %1 领导的集群不相符，且不含数据。请移走本节点的文件，再用 lostFile 启动它。</translation>
     </message>
     <message>
-        <source>its snapshot is of another state machine</source>
-        <translation>其快照来自另一种状态机</translation>
-    </message>
-    <message>
         <source>its state is larger than 1 GiB</source>
         <translation>其状态大于 1 GiB</translation>
     </message>
@@ -723,10 +719,6 @@
         <translation>还原会生成只有一个节点的集群。请只把该节点列为成员，等它运行后再添加其他成员。</translation>
     </message>
     <message>
-        <source>Warning: the leader&apos;s snapshot has none of the entries %1 to %2. If a member of release 0.7.0 or earlier has compacted them, those that were no key-value commands are lost here. This node keeps its entries before %1. Upgrade all members.</source>
-        <translation>警告：领导者的快照不含条目 %1 至 %2。如果它们是被 0.7.0 或更早版本的成员压缩的，其中不是键值命令的条目在本节点上已丢失。本节点保留 %1 之前的条目。请升级所有成员。</translation>
-    </message>
-    <message>
         <source>A plain log has no state machine. Set plainLog or stateMachine, but not both.</source>
         <translation>纯日志没有状态机。plainLog 和 stateMachine 只能设置一个。</translation>
     </message>
@@ -741,6 +733,54 @@
     <message>
         <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
         <translation>集群尚未成为纯日志，因为其存储中还有键，例如 %1。请用 del 删除这些键，或不带 plainLog 启动本节点。在此之前，本节点不会创建快照。</translation>
+    </message>
+    <message>
+        <source>it is of a plain log, or has kept entries, so it takes no state machine; restore it without the option stateMachine</source>
+        <translation>它属于纯日志或含有保留的条目，因此不能使用状态机；请不带 stateMachine 选项进行恢复</translation>
+    </message>
+    <message>
+        <source>its snapshot is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
+        <translation>其快照来自另一种状态机；请使用其集群的 stateMachine 进行恢复，若该集群没有状态机则不带此选项</translation>
+    </message>
+    <message>
+        <source>its store has keys, such as %1, which a plain log would discard; restore it without plainLog, and delete them first</source>
+        <translation>其存储中还有键（例如 %1），纯日志会丢弃它们；请不带 plainLog 进行恢复，并先删除这些键</translation>
+    </message>
+    <message>
+        <source>Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value commands are lost here. This node keeps its entries before %2.</source>
+        <translation>警告：%1 的快照不含条目 %2 至 %3。其中不是键值命令的条目在本节点上已丢失。本节点保留 %2 之前的条目。</translation>
+    </message>
+    <message>
+        <source>%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.</source>
+        <translation>%1 运行的是 0.7.0 或更早的版本，不会保留条目。请将其升级。</translation>
+    </message>
+    <message>
+        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
+        <translation>本节点拒绝 %1 的快照，因为其中缺少必须保留的条目。在其他成员成为领导者之前，本节点会一直落后。如果 %1 曾带 stateMachine 选项运行，请去掉该选项，用新文件和 lostFile 启动它。</translation>
+    </message>
+    <message>
+        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most voters agree, this node takes no snapshots.</source>
+        <translation>%1 带有 stateMachine 选项，而 %2 没有。请让所有成员使用相同的选项。在多数投票者一致之前，本节点不会创建快照。</translation>
+    </message>
+    <message>
+        <source>This cluster holds both key-value commands and other entries. Snapshots keep the other entries, and discard the commands, even one such as &quot;get milk&quot;. If the cluster is meant to be a log, set the option plainLog.</source>
+        <translation>此集群同时含有键值命令和其他条目。快照会保留其他条目并丢弃命令，即使是“get milk”这样的条目。如果要把集群用作日志，请设置 plainLog 选项。</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog. Until then, it takes no snapshots.</source>
+        <translation>集群尚未成为纯日志，因为 %1 带有 stateMachine 选项。请在该成员上去掉此选项，或不带 plainLog 启动本节点。在此之前，本节点不会创建快照。</translation>
+    </message>
+    <message>
+        <source>This node has the option stateMachine, but its cluster has none, and keeps entries that this node would discard. Start it without stateMachine.</source>
+        <translation>本节点带有 stateMachine 选项，但其集群没有状态机，且保留着本节点会丢弃的条目。请不带 stateMachine 启动本节点。</translation>
+    </message>
+    <message>
+        <source>This node has the option plainLog, but its cluster has a state machine. Start it with the cluster&apos;s stateMachine instead.</source>
+        <translation>本节点带有 plainLog 选项，但其集群有状态机。请改用集群的 stateMachine 启动本节点。</translation>
+    </message>
+    <message>
+        <source>This node lacks the option stateMachine, which its cluster has. Start it with the cluster&apos;s stateMachine.</source>
+        <translation>本节点缺少其集群所带的 stateMachine 选项。请用集群的 stateMachine 启动本节点。</translation>
     </message>
 </context>
 <context>
@@ -26594,6 +26634,10 @@ since %2</source>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>the session no longer keeps the reply to request %1</source>
+        <translation>会话已不再保留对请求 %1 的回复</translation>
     </message>
 </context>
 <context>

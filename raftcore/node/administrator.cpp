@@ -210,9 +210,9 @@ void Administrator::ask(Time now, Asked& asked)
            leaderClock ? deadlineText({asked.term, *leaderClock + (asked.deadline - margin - now)}) : "");
 }
 
-void Administrator::append(Time now, std::string text, const std::string& deadline)
+void Administrator::append(Time now, std::string text, const std::string& clientSuffix)
 {
-    m_replica.submit(now, {{m_client + deadline, ++m_serial, AppendRequest{{std::move(text)}, {}, {}}}},
+    m_replica.submit(now, {{m_client + clientSuffix, ++m_serial, AppendRequest{{std::move(text)}, {}, {}}}},
                      m_host);
 }
 

@@ -22,8 +22,8 @@ public:
 
     bool isOwnClient(std::string_view client) const { return client.starts_with(m_client); }
     void request(Time now, std::uint64_t serial, const AdminOrder& order);
-    void append(Time now, std::string text, const std::string& deadline = {}); // an admin entry
-    void abandon();                                                            // the node stops
+    void append(Time now, std::string text, const std::string& clientSuffix = {}); // an admin entry
+    void abandon();                                                                // the node stops
 
     // Called from within the replica.
     void applied(Index index, const Entry& entry);
@@ -84,6 +84,7 @@ private:
     void noteRejection(const Observation& observation);
     void lead(Time now);
     bool advance(Time now, Task& task);
+    Duration greetingPatience() const;
     bool awaitsGreeting(Time now, const Task& task, const NodeId& newcomer);
     bool keepsMajority(const Task& task) const;
     bool isExpired(const Task& task) const;

@@ -126,13 +126,17 @@ bool Administrator::advance(Time now, Task& task)
     return true;
 }
 
+Duration Administrator::greetingPatience() const
+{
+    return std::min(m_replica.raft().options().electionTimeoutMax, m_timeout / 4);
+}
+
 // A newcomer may be started late, or be of a release that does not answer greetings. But one that has answered must
 // have taken the cluster's identity.
 bool Administrator::awaitsGreeting(Time now, const Task& task, const NodeId& newcomer)
 {
     const std::optional<Roster::Kinship> kinship = m_peers.kinshipSince(newcomer, task.beganAt);
-    const Duration patience = std::min(m_replica.raft().options().electionTimeoutMax, m_timeout / 4);
-    if (kinship == Roster::Kinship::SameCluster || (!kinship && now - task.beganAt >= patience))
+    if (kinship == Roster::Kinship::SameCluster || (!kinship && now - task.beganAt >= greetingPatience()))
         return false;
     m_peers.greet(newcomer, now);
     return true;
@@ -214,6 +218,13 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
                                + advice};
     if (kinship == Roster::Kinship::OtherFounders)
         return why::BadMembers{newcomer + " was started as a founder" + advice + ", to join"};
+    // A former member is greeted as soon as it starts, so it may have stopped for its options before this request.
+    const bool isWaitOver = kinship || now - task.beganAt >= greetingPatience();
+    const std::optional<wire::Machine> own = m_peers.machineOf(m_replica.raft().id());
+    if (const auto theirs = isWaitOver ? m_peers.machineOf(add->id) : std::nullopt;
+        theirs && own && own->isFixed && theirs->isOwn != own->isOwn)
+        return why::BadMembers{newcomer + (theirs->isOwn ? " has" : " lacks")
+                               + " the option stateMachine, unlike this cluster"};
     // An address that was mistyped must not hold up the other requests.
     const bool isSilent =
         now - task.beganAt >= m_timeout / 2 && !m_peers.wasHeardSince(add->id, task.beganAt);

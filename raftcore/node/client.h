@@ -13,7 +13,8 @@
 
 namespace raft::client {
 
-// How a type becomes an entry's bytes and comes back. Deserializing what another program wrote may fail.
+// How a type becomes an entry's bytes and comes back. Deserializing what another program wrote may fail: it then returns
+// nothing, or throws. Several threads may deserialize at once.
 template <class T>
 struct TextSerializer;
 template <>
@@ -39,11 +40,13 @@ struct AppendEntries { // a batch, appended whole or not at all
 struct IndexRange { // committed entries, both ends included
     Index from, to;
     bool stopsAtEnd = false; // If the log ends before `to`, the answer does too.
+    // The answer ends before the value with which its values would exceed this size, unless that is its first.
+    std::uint64_t maxBytes = UINT64_MAX;
 
-    // All that was committed before this request, from `from` on, but at most `count` entries.
-    static IndexRange toEnd(Index from, std::uint64_t count = Index::limit)
+    // All that was committed before this request, from `from` on, but at most `count` entries and `bytes` of values.
+    static IndexRange toEnd(Index from, std::uint64_t count = Index::limit, std::uint64_t bytes = UINT64_MAX)
     {
-        return {from, from + (std::min<std::uint64_t>(count, Index::limit) - 1), true};
+        return {from, from + (std::min<std::uint64_t>(count, Index::limit) - 1), true, bytes};
     }
 };
 struct Read { // what the state machine says to a question, changing nothing
@@ -65,7 +68,11 @@ template <class T>
 struct LogEntry {
     Index index;
     Term term;
-    std::optional<T> value; // none: an entry of the nodes, a batch that had no effect, or bytes that are no T
+    std::optional<T> value; // none: an entry of the nodes, a batch that had no effect, or one in Accepted::undecoded
+};
+struct Undecoded { // an entry of a client that did not deserialize
+    Index index;
+    std::string bytes;
 };
 template <class T>
 struct Accepted {
@@ -73,6 +80,7 @@ struct Accepted {
     Index lastIndex;                  // of the last of them; of a read: it saw the state after this one
     std::string result;               // what the state machine said; to an append a line for each entry
     std::optional<ReadMode> mode = {}; // of a read: how it was answered
+    std::vector<Undecoded> undecoded = {}; // those of `entries` that lack their value only because it is no T
 };
 struct Rejected {
     using Class = RequestRejected::Class; // Refused: certainly not done. OutcomeUnknown: it may be done
@@ -94,24 +102,25 @@ public:
     std::future<Response<T>> send(Request<T> request)
     {
         auto promise = std::make_shared<std::promise<Response<T>>>();
-        send(std::move(request), [promise](Response<T> response) { promise->set_value(std::move(response)); });
+        sendAndDecode(std::move(request), [promise](Response<T> response) { promise->set_value(std::move(response)); });
         return promise->get_future();
     }
     // Any thread. `done` is called once, on the node's thread.
     void send(Request<T> request, std::function<void(Response<T>)> done)
     {
-        m_channel->request(encode(std::move(request)),
-                           [done = std::move(done)](const Answer& answer) { done(decode(answer)); });
+        if (std::holds_alternative<IndexRange>(request))
+            m_channel->read(std::get<RangeRequest>(encode(std::move(request))), decodingFor(std::move(done)));
+        else
+            sendAndDecode(std::move(request), std::move(done));
     }
     // Any thread. `done` is called from the event loop of `context`'s thread, and not at all once `context` is gone.
     void send(Request<T> request, QObject* context, std::function<void(Response<T>)> done)
     {
-        m_channel->request(encode(std::move(request)), [context = QPointer<QObject>(context),
-                                                        done = std::move(done)](const Answer& answer) {
+        sendAndDecode(std::move(request), [context = QPointer<QObject>(context), done = std::move(done)](Response<T> response) {
             if (!context)
                 return;
             QMetaObject::invokeMethod(
-                context.data(), [done, response = decode(answer)] { done(response); }, Qt::QueuedConnection);
+                context.data(), [done, response = std::move(response)]() mutable { done(std::move(response)); }, Qt::QueuedConnection);
         });
     }
     // Any thread. Adds or removes a member, or transfers leadership.
@@ -138,7 +147,7 @@ public:
     // Any thread. See NodeChannel::subscribe().
     quint64 subscribe(Index from, std::function<void(Response<T>)> receiver)
     {
-        return m_channel->subscribe(from, [receiver = std::move(receiver)](const Answer& answer) { receiver(decode(answer)); });
+        return m_channel->follow(from, decodingFor(std::move(receiver)));
     }
     void unsubscribe(quint64 subscription) { m_channel->unsubscribe(subscription); }
     NodeStatus status() const { return m_channel->status(); }
@@ -159,7 +168,7 @@ public:
                                   return body;
                               },
                               [](const IndexRange& range) -> NodeChannel::Body {
-                                  return RangeRequest{range.from, range.to, range.stopsAtEnd};
+                                  return RangeRequest{range.from, range.to, range.stopsAtEnd, range.maxBytes};
                               },
                               [](const Read& read) -> NodeChannel::Body {
                                   return ReadRequest{read.query, read.mode};
@@ -175,8 +184,29 @@ public:
     }
     static Response<T> decode(const Answer& answer)
     {
+        return decodeWith(answer, [](std::size_t, const std::string& bytes) { return deserialize(bytes); });
+    }
+
+private:
+    using Done = std::function<void(Response<T>)>;
+
+    static std::optional<T> deserialize(const std::string& bytes)
+    {
+#ifdef __cpp_exceptions
+        try {
+            return Serializer::deserialize(bytes);
+        } catch (...) {
+            return std::nullopt;
+        }
+#else
+        return Serializer::deserialize(bytes);
+#endif
+    }
+    template <class ValueOf>
+    static Response<T> decodeWith(const Answer& answer, const ValueOf& valueOf)
+    {
         return std::visit(Overloaded{
-                              [](const RequestAccepted& accepted) -> Response<T> {
+                              [&valueOf](const RequestAccepted& accepted) -> Response<T> {
                                   Accepted<T> response{{}, accepted.lastIndex, accepted.result, accepted.mode};
                                   Index index(accepted.lastIndex.value() + 1 - accepted.entries.size());
                                   response.entries.reserve(accepted.entries.size());
@@ -184,8 +214,11 @@ public:
                                       if (!accepted.indexes.empty())
                                           index = accepted.indexes[response.entries.size()];
                                       LogEntry<T> typed{index, entry->term, std::nullopt};
-                                      if (entry->type == EntryType::Command && !isAdminEntry(*entry))
-                                          typed.value = Serializer::deserialize(entry->data);
+                                      if (entry->type == EntryType::Command && !isAdminEntry(*entry)) {
+                                          typed.value = valueOf(response.entries.size(), entry->data);
+                                          if (!typed.value)
+                                              response.undecoded.push_back({index, entry->data});
+                                      }
                                       response.entries.push_back(std::move(typed));
                                       index = index.next();
                                   }
@@ -197,8 +230,36 @@ public:
                           },
                           answer);
     }
+    // `done` is called on the thread that has decoded the response.
+    void sendAndDecode(Request<T> request, Done done)
+    {
+        NodeChannel::Body body = encode(std::move(request));
+        if (const auto* range = std::get_if<RangeRequest>(&body)) {
+            m_channel->read(*range, [done = std::move(done)](const Answer& answer) {
+                done(decode(answer));
+                return NodeChannel::Finish();
+            });
+        } else if (const auto* append = std::get_if<AppendRequest>(&body)) {
+            // The response repeats the batch, so it is decoded here, where that holds up nobody else.
+            auto values = std::make_shared<std::vector<std::optional<T>>>();
+            values->reserve(append->entries.size());
+            for (const std::string& bytes : append->entries)
+                values->push_back(deserialize(bytes));
+            m_channel->request(std::move(body), [values = std::move(values), done = std::move(done)](const Answer& answer) {
+                done(decodeWith(answer, [&values](std::size_t place, const std::string&) { return std::move(values->at(place)); }));
+            });
+        } else {
+            m_channel->request(std::move(body), [done = std::move(done)](const Answer& answer) { done(decode(answer)); });
+        }
+    }
+    // `done` is called on the node's thread.
+    static NodeChannel::Prepare decodingFor(Done done)
+    {
+        return [done = std::make_shared<Done>(std::move(done))](const Answer& answer) -> NodeChannel::Finish {
+            return [done, response = std::make_shared<Response<T>>(decode(answer))] { (*done)(std::move(*response)); };
+        };
+    }
 
-private:
     std::shared_ptr<NodeChannel> m_channel;
 };
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/committedlog.h"
 
+#include "raftcore/consensus/assertions.h"
 #include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/wire/encoder.h"
 
 #include <algorithm>
-#include <cassert>
 #include <cstdlib>
 
 namespace raft {
@@ -44,11 +44,27 @@ bool CommittedLog::wouldKeep(const ForwardedEntry& entry) const
     return isAppended(entry) && keeps(entry.data);
 }
 
+void CommittedLog::checkInvariants()
+{
+    RAFT_ASSERT(!m_stored.isPlain || m_mode == Mode::Plain);
+    RAFT_ASSERT(!m_stored.completeFrom.isZero() && m_stored.completeFrom <= archiveEnd().next());
+    RAFT_ASSERT(m_stored.trim.upTo <= archiveEnd());
+    RAFT_ASSERT(m_stored.trim.upTo <= m_trim.upTo);
+    RAFT_ASSERT(m_stored.trim.upTo < m_trim.upTo || m_trimmedBytes == 0);
+    RAFT_ASSERT(!m_trim.upTo.isZero() || m_trim.term.isZero());
+    // With a state machine of the user's, only an archive from a store can hold values.
+    RAFT_ASSERT(m_mode != Mode::OwnMachine || m_archive.bytes() > 0 || m_keptBytes == 0);
+    RAFT_ASSERT(m_skipped.empty() || m_skipped.begin()->second <= m_skipped.begin()->first);
+}
+
 // ---------------------------------------------------------------- applying
 
 ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entry, StateMachine& machine)
 {
+    RAFT_ASSERT(index > archiveEnd() && index > m_trim.upTo);
     if (isAppended(entry)) {
+        if (m_mode == Mode::Store || (m_mode == Mode::OwnMachine && !m_seen.otherValues))
+            (KeyValueMachine::isCommand(entry.data) ? m_seen.commands : m_seen.otherValues) = true;
         m_keptBytes += keeps(entry.data) ? entry.data.size() + bytesBesideValue : 0;
         if (m_mode == Mode::Plain)
             return {};
@@ -56,6 +72,8 @@ ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entr
         if (const Index upTo(std::strtoull(&entry.data[trimOrder.size()], nullptr, 10)); upTo < index)
             trim(log, upTo);
     } else if (isAdminEntry(entry) && entry.data == plainLogOrder) {
+        m_seen.plainLogOrder = true;
+        m_seen.agreedPlainLogOrder = m_seen.agreedPlainLogOrder || entry.client.ends_with(agreedMark);
         if (machine.hash() == 0) // One member with a wrong option must not turn off a store that is in use.
             becomePlain(log, index);
     }
@@ -67,7 +85,8 @@ void CommittedLog::becomePlain(const Log& log, Index applied)
     if (m_mode != Mode::Store)
         return;
     m_mode = Mode::Plain;
-    m_keptBytes = countBytes(log, m_trimmed.next(), applied);
+    m_keptBytes = countBytes(log, m_trim.upTo.next(), applied);
+    checkInvariants();
 }
 
 void CommittedLog::skip(Index index)
@@ -80,14 +99,14 @@ void CommittedLog::skip(Index index)
 
 void CommittedLog::trim(const Log& log, Index upTo)
 {
-    if (upTo <= m_trimmed)
+    if (upTo <= m_trim.upTo)
         return;
-    const std::uint64_t bytes = countBytes(log, m_trimmed.next(), upTo);
-    assert(bytes <= m_keptBytes);
+    const std::uint64_t bytes = countBytes(log, m_trim.upTo.next(), upTo);
+    RAFT_ASSERT(bytes <= m_keptBytes);
     m_keptBytes -= bytes;
     m_trimmedBytes += bytes;
-    m_trimmedTerm = termAt(log, upTo).value_or(Term());
-    m_trimmed = upTo;
+    m_trim = {upTo, termAt(log, upTo).value_or(Term())};
+    checkInvariants();
 }
 
 std::uint64_t CommittedLog::countBytes(const Log& log, Index from, Index to) const
@@ -109,6 +128,15 @@ CommittedLog::Item CommittedLog::itemAt(const Log& log, Index index) const
     if (!isAppended(entry) || (run != m_skipped.end() && run->second <= index))
         return {index, entry.term, std::nullopt};
     return {index, entry.term, entry.data};
+}
+
+// The copy shares no chunk with `log`, which the node's thread goes on changing.
+Log CommittedLog::copyForThread(const Log& log, Index after, Index last)
+{
+    Log copy(after, Term());
+    for (Index index = after.next(); index <= last; index = index.next())
+        copy.append(log.at(index));
+    return copy;
 }
 
 // All that this node still has.
@@ -161,16 +189,27 @@ bool CommittedLog::canRead(const Log& log, Index from, Index to) const
 {
     if (from >= firstIndex(log))
         return true;
-    Index next = from;
-    const auto isNext = [&next](const Item& item) { return item.index == std::exchange(next, next.next()); };
-    return from > trimmed() && forEach(log, from, to, isNext) && next > to;
+    if (from <= trimmed())
+        return false;
+    std::uint64_t count = 0;
+    forEach(log, from, to, [&count](const Item&) {
+        ++count;
+        return true;
+    });
+    return from + count > to;
 }
 
 RequestAccepted CommittedLog::read(const Log& log, Index from, Index to, const Limit& limit) const
 {
     RequestAccepted read;
-    std::size_t bytes = 0;
+    std::size_t encodedBytes = 0, valueBytes = 0;
     const bool isWhole = forEach(log, from, to, [&](const Item& item) {
+        valueBytes += item.value.value_or("").size();
+        const bool isFirst = read.entries.empty();
+        if (!isFirst && (valueBytes > limit.valueBytes || read.entries.size() >= limit.entries))
+            return false;
+        if (!isFirst && limit.endsAtGap && item.index != read.indexes.back().next())
+            return false;
         EntryPtr entry = log.contains(item.index) ? log.at(item.index) : nullptr;
         if (!entry || (!item.value && entry->type == EntryType::Command && !isAdminEntry(*entry))) {
             entry = std::make_shared<const Entry>(Entry{item.term,
@@ -182,10 +221,8 @@ RequestAccepted CommittedLog::read(const Log& log, Index from, Index to, const L
                                                         0,
                                                         std::string(item.value.value_or(""))});
         }
-        bytes += limit.bytes != SIZE_MAX ? wire::encodedSize(*entry) : 0;
-        if (!read.entries.empty()
-            && (bytes > limit.bytes || read.entries.size() >= limit.entries
-                || (limit.endsAtGap && item.index != read.indexes.back().next())))
+        encodedBytes += limit.encodedBytes != SIZE_MAX ? wire::encodedSize(*entry) : 0;
+        if (!isFirst && encodedBytes > limit.encodedBytes)
             return false;
         read.entries.push_back(std::move(entry));
         read.indexes.push_back(item.index);
@@ -195,11 +232,17 @@ RequestAccepted CommittedLog::read(const Log& log, Index from, Index to, const L
     return read;
 }
 
+std::function<RequestAccepted()> CommittedLog::readLater(const Log& log, Index from, Index to) const
+{
+    Log tail = copyForThread(log, std::max(from.previous(), log.baseIndex()), std::min(to, log.lastIndex()));
+    return [copy = *this, tail = std::move(tail), from, to] { return copy.read(tail, from, to, {}); };
+}
+
 std::optional<Term> CommittedLog::termAt(const Log& log, Index index) const
 {
     std::optional<Term> term = log.termAt(index);
-    if (!term && index == m_trimmed && index.isZero() == m_trimmedTerm.isZero())
-        return m_trimmedTerm;
+    if (!term && index == m_trim.upTo && index.isZero() == m_trim.term.isZero())
+        return m_trim.term;
     m_archive.forEach(index, index, [&term](const Item& item) {
         term = item.term;
         return false;
@@ -211,7 +254,8 @@ CommittedLog::Condition CommittedLog::check(const Log& log, Index last, const Ap
 {
     const Index previous = append.prevLogIndex.value_or(last);
     const std::optional<Term> term = termAt(log, previous);
-    if (previous > last || previous < m_trimmed || (append.prevLogTerm && term && term != append.prevLogTerm))
+    if (previous > last || previous < m_trim.upTo
+        || (append.prevLogTerm && term && term != append.prevLogTerm))
         return Condition::Fails;
     std::uint64_t seen = 0;
     const auto hasNoValue = [&seen](const Item& item) {

@@ -32,8 +32,14 @@ public:
     };
     enum class Condition : std::uint8_t { Holds, Fails, Compacted /* It cannot be checked any more. */ };
     struct Limit { // of one read, which gets at least one entry
-        std::size_t entries = SIZE_MAX, bytes = SIZE_MAX;
+        std::size_t entries = SIZE_MAX, encodedBytes = SIZE_MAX, valueBytes = SIZE_MAX;
         bool endsAtGap = false;
+    };
+    struct Seen {                                   // among the entries that were executed since the start
+        bool commands = false, otherValues = false; // as the key-value store would judge them
+        bool plainLogOrder = false;
+        bool agreedPlainLogOrder =
+            false; // Its author knew that most voters have no state machine of the user's.
     };
     struct Span {
         Index first, last;
@@ -41,11 +47,14 @@ public:
 
     // The data of admin entries.
     static constexpr std::string_view plainLogOrder = "plain-log", trimOrder = "trim ";
+    static constexpr std::string_view agreedMark = " agreed"; // at the end of the client's name; see Seen
     // Outside a session, this value of Entry::acknowledged marks the query of a read. Earlier releases ignore it.
     static constexpr std::uint64_t queryMark = 1;
 
     explicit CommittedLog(Mode mode) : m_mode(mode) { }
     Mode mode() const { return m_mode; }
+    const Seen& seen() const { return m_seen; }
+    const char* brokenInvariant() const { return m_broken; } // the first assertion that failed, or null
 
     // Each committed command goes to one of these two, in the order of the log.
     ApplyResult execute(const Log& log, Index index, const Entry& entry, StateMachine& machine);
@@ -57,6 +66,10 @@ public:
     std::optional<Index> firstKept(const Log& log) const; // from firstIndex() on, if it is in the archive
     bool canRead(const Log& log, Index from, Index to) const;
     RequestAccepted read(const Log& log, Index from, Index to, const Limit& limit) const;
+    // Returns a function that gives what read() without a limit would give now. Any thread may call it.
+    std::function<RequestAccepted()> readLater(const Log& log, Index from, Index to) const;
+    bool forEach(const Log& log, Index from, Index to,
+                 const LogArchive::Visit& visit) const; // false if `visit` ended it
     std::optional<Term> termAt(const Log& log, Index index) const;
     // Whether the log up to `last` has the entry that `append` names, and no value after it. A command that is not
     // applied yet counts as a value.
@@ -74,6 +87,8 @@ public:
     void snapshotTaken(const Log& log, SnapshotPtr snapshot);
     // False if its archive is malformed, or if it is of a plain log and this node has a user's state machine.
     bool restore(SnapshotPtr snapshot);
+    // Whether restoring it would cost entries after `applied` that this log must keep.
+    bool wouldLoseBy(SnapshotPtr snapshot, const Log& log, Index applied) const;
 
     // An earlier release keeps nothing, so its snapshot may lack what this node has. These two are called after
     // restore(). They return the snapshot that must take its place, or null if nothing is lacking.
@@ -86,15 +101,18 @@ public:
     // skipped, of which a snapshot may cover some that are still in the log. For example, "12 17 19 44 44".
     std::string note() const;
     void readNote(const std::string& text);
-    Index trimmed() const { return std::max(m_trimmed, m_notedTrim); }
+    Index trimmed() const { return std::max(m_trim.upTo, m_notedTrim); }
 
 private:
     using Item = LogArchive::Item;
+    struct Trim {
+        Index upTo; // the last entry that was given up, or 0 …
+        Term term;  // … and its term, or 0 if that is not known
+    };
     struct Head { // what a snapshot says beside its archive
         bool isPlain = false;
         Index completeFrom{1}; // No value that should be kept is missing from here on.
-        Index trimmed;
-        Term trimmedTerm;
+        Trim trim{};
         void appendTo(std::string& out) const;
     };
 
@@ -102,24 +120,35 @@ private:
     bool isAppended(const AnyEntry& entry) const;
     bool keeps(std::string_view value) const;
     Item itemAt(const Log& log, Index index) const;
-    bool forEach(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const;
     bool forEachKept(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const;
     std::uint64_t countBytes(const Log& log, Index from, Index to) const;
     void trim(const Log& log, Index upTo);
     Index archiveEnd() const { return m_snapshot ? m_snapshot->index : Index(); }
     bool open(SnapshotPtr snapshot);
     void encode(const Log& tail, std::uint64_t shift, std::string& out) const;
+    static Log copyForThread(const Log& log, Index after, Index last);
+    void checkInvariants();
+    void noteBroken(const char* condition) { m_broken = m_broken != nullptr ? m_broken : condition; }
 
-    Mode m_mode;
-    SnapshotPtr m_snapshot; // the newest, which owns the bytes of the archive
+    Mode m_mode; // The only change is from Store to Plain.
+    Seen m_seen;
+
+    // The newest snapshot. Its archive ends at archiveEnd(), and Raft's log has all later entries.
+    SnapshotPtr m_snapshot; // owns the bytes of the archive
     Head m_stored;
     LogArchive m_archive;
-    Index m_trimmed;                  // the last entry that was given up …
-    Term m_trimmedTerm;               // … and its term, or 0 if that is not known
-    Index m_notedTrim;                // by a trim that may not have been applied again yet
-    std::uint64_t m_trimmedBytes = 0; // which the next snapshot frees
+
+    // A trim is first applied, then noted in the file, and at last stored by a snapshot. So m_stored.trim is never ahead
+    // of m_trim. After a restart, m_notedTrim is ahead of both until the trim has been applied again.
+    Trim m_trim;
+    Index m_notedTrim;
+
     std::map<Index, Index> m_skipped; // the first index of each run, by its last
-    std::uint64_t m_keptBytes = 0;    // in the archive and among the applied entries
+    std::uint64_t m_keptBytes =
+        0; // of the kept values after m_trim, in the archive and among the applied entries
+    std::uint64_t m_trimmedBytes =
+        0; // of those between m_stored.trim and m_trim, which the next snapshot frees
+    const char* m_broken = nullptr;
 };
 
 } // namespace raft

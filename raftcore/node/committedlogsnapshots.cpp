@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // How kept entries get into a snapshot, and out of it again.
+#include "raftcore/consensus/assertions.h"
 #include "raftcore/node/bytes.h"
 #include "raftcore/node/committedlog.h"
 
@@ -33,17 +34,15 @@ std::uint64_t CommittedLog::bytesBetweenSnapshots() const
 void CommittedLog::Head::appendTo(std::string& out) const
 {
     for (const std::uint64_t number :
-         {std::uint64_t{isPlain ? 1U : 0U}, completeFrom.value(), trimmed.value(), trimmedTerm.value()})
+         {std::uint64_t{isPlain ? 1U : 0U}, completeFrom.value(), trim.upTo.value(), trim.term.value()})
         bytes::putNumber(out, number);
 }
 
 AppendArchive CommittedLog::encodeLater(const Log& log, Index upTo, std::uint64_t shift) const
 {
-    if (m_keptBytes == 0 && m_mode != Mode::Plain && m_trimmed.isZero())
+    if (m_keptBytes == 0 && m_mode != Mode::Plain && m_trim.upTo.isZero())
         return {};
-    Log tail(archiveEnd(), Term()); // It shares no chunk with `log`, which this thread goes on changing.
-    for (Index index = tail.firstIndex(); index <= upTo; index = index.next())
-        tail.append(log.at(index));
+    Log tail = copyForThread(log, archiveEnd(), upTo);
     return [copy = *this, tail = std::move(tail), shift](std::string& out) { copy.encode(tail, shift, out); };
 }
 
@@ -51,7 +50,7 @@ void CommittedLog::encode(const Log& tail, std::uint64_t shift, std::string& out
 {
     // Reading begins after the last command that is discarded before the first kept value.
     const Index end = tail.lastIndex();
-    Index begin = std::max(m_trimmed.next(), m_stored.completeFrom), next = begin;
+    Index begin = std::max(m_trim.upTo.next(), m_stored.completeFrom), next = begin;
     const bool hasNoValue = forEachKept(tail, begin, end, [&](const Item& item) {
         if (std::exchange(next, item.index.next()) != item.index)
             begin = item.index;
@@ -61,13 +60,13 @@ void CommittedLog::encode(const Log& tail, std::uint64_t shift, std::string& out
         begin = end.next();
 
     const auto termOf = [shift](Term term) { return shift == 0 ? term : Term(1); };
-    Head head{m_mode == Mode::Plain, begin + shift, {}, {}};
-    if (!m_trimmed.isZero())
-        head = {head.isPlain, head.completeFrom, m_trimmed + shift, termOf(m_trimmedTerm)};
+    Head head{m_mode == Mode::Plain, begin + shift};
+    if (!m_trim.upTo.isZero())
+        head.trim = {m_trim.upTo + shift, termOf(m_trim.term)};
     head.appendTo(out);
     out.reserve(out.size() + static_cast<std::size_t>(m_keptBytes + m_keptBytes / 16));
     LogArchive::Writer writer(out);
-    forEachKept(tail, m_trimmed.next(), end, [&](const Item& item) {
+    forEachKept(tail, m_trim.upTo.next(), end, [&](const Item& item) {
         if (item.index < m_stored.completeFrom || item.index >= begin)
             writer.add({item.index + shift, termOf(item.term), item.value});
         return true;
@@ -79,14 +78,14 @@ void CommittedLog::encode(const Log& tail, std::uint64_t shift, std::string& out
 
 bool CommittedLog::open(SnapshotPtr snapshot)
 {
-    Head head{false, snapshot->index.next(), {}, {}};
+    Head head{false, snapshot->index.next()};
     std::string_view rest = archiveOf(snapshot->data);
     if (!rest.empty()) {
         const auto take = [&rest] { return bytes::takeNumber(rest).value_or(UINT64_MAX); };
         const std::uint64_t flags = take();
-        head = {flags == 1, Index(take()), Index(take()), Term(take())};
+        head = {flags == 1, Index(take()), {Index(take()), Term(take())}};
         if (flags > 1 || head.completeFrom.isZero() || head.completeFrom > snapshot->index.next()
-            || head.trimmed > snapshot->index || head.trimmedTerm > snapshot->term)
+            || head.trim.upTo > snapshot->index || head.trim.term > snapshot->term)
             return false;
     }
     std::optional<LogArchive> archive = LogArchive::open(rest, snapshot->index);
@@ -101,12 +100,15 @@ bool CommittedLog::open(SnapshotPtr snapshot)
 void CommittedLog::snapshotTaken(const Log& log, SnapshotPtr snapshot)
 {
     const bool wasStore = m_mode == Mode::Plain && !m_stored.isPlain;
-    const std::uint64_t before = wasStore ? countBytes(log, m_trimmed.next(), snapshot->index) : 0;
-    open(std::move(snapshot));
+    const std::uint64_t before = wasStore ? countBytes(log, m_trim.upTo.next(), snapshot->index) : 0;
+    RAFT_ASSERT(snapshot->index > archiveEnd());
+    const bool isReadable = open(std::move(snapshot));
+    RAFT_ASSERT(isReadable);
     if (wasStore) // A snapshot that was begun before the change has dropped the commands.
-        m_keptBytes -= before - countBytes(log, m_trimmed.next(), archiveEnd());
-    m_trimmedBytes = countBytes(log, m_stored.trimmed.next(), m_trimmed);
+        m_keptBytes -= before - countBytes(log, m_trim.upTo.next(), archiveEnd());
+    m_trimmedBytes = countBytes(log, m_stored.trim.upTo.next(), m_trim.upTo);
     m_skipped.erase(m_skipped.begin(), m_skipped.lower_bound(log.firstIndex()));
+    checkInvariants();
 }
 
 bool CommittedLog::restore(SnapshotPtr snapshot)
@@ -115,13 +117,24 @@ bool CommittedLog::restore(SnapshotPtr snapshot)
         return false;
     if (m_stored.isPlain)
         m_mode = Mode::Plain;
-    if (m_stored.trimmed > m_trimmed) {
-        m_trimmed = m_stored.trimmed;
-        m_trimmedTerm = m_stored.trimmedTerm;
-    }
+    if (m_stored.trim.upTo > m_trim.upTo)
+        m_trim = m_stored.trim;
     m_trimmedBytes = 0;
-    m_keptBytes = countBytes(Log(), m_trimmed.next(), archiveEnd());
+    m_keptBytes = countBytes(Log(), m_trim.upTo.next(), archiveEnd());
+    checkInvariants();
     return true;
+}
+
+bool CommittedLog::wouldLoseBy(SnapshotPtr snapshot, const Log& log, Index applied) const
+{
+    CommittedLog next = *this;
+    if (!next.open(std::move(snapshot)))
+        return false; // restore() reports that.
+    const Head& head = next.m_stored;
+    next.m_trim.upTo = std::max(m_trim.upTo, head.trim.upTo);
+    if (m_mode == Mode::Plain)
+        return !head.isPlain || head.completeFrom > std::max(applied, next.m_trim.upTo).next();
+    return m_mode == Mode::Store && next.lossSince(*this, log, applied).has_value();
 }
 
 std::string CommittedLog::note() const
@@ -167,15 +180,15 @@ SnapshotPtr CommittedLog::rescueFromOwnLog(const Log& log)
 SnapshotPtr CommittedLog::rescue(const CommittedLog& former, const Log& formerLog, Index committed)
 {
     std::vector<Item> lacking;
-    former.forEachKept(formerLog, m_trimmed.next(), std::min(committed, m_stored.completeFrom.previous()),
+    former.forEachKept(formerLog, m_trim.upTo.next(), std::min(committed, m_stored.completeFrom.previous()),
                        [&](const Item& item) {
                            if (!m_archive.contains(item.index))
                                lacking.push_back(item);
                            return true;
                        });
-    Head head{m_mode == Mode::Plain, m_stored.completeFrom, m_trimmed, m_trimmedTerm};
+    Head head{m_mode == Mode::Plain, m_stored.completeFrom, m_trim};
     const auto hasValue = [](const Item& item) { return item.value.has_value(); };
-    if (head.isPlain == m_stored.isPlain && head.trimmed == m_stored.trimmed
+    if (head.isPlain == m_stored.isPlain && head.trim.upTo == m_stored.trim.upTo
         && std::ranges::none_of(lacking, hasValue))
         return nullptr;
     if (committed.next() >= head.completeFrom)
@@ -190,7 +203,7 @@ SnapshotPtr CommittedLog::rescue(const CommittedLog& former, const Log& formerLo
         for (; next != lacking.end() && next->index < index; ++next)
             writer.add(*next);
     };
-    m_archive.forEach(m_trimmed.next(), archiveEnd(), [&](const Item& item) {
+    m_archive.forEach(m_trim.upTo.next(), archiveEnd(), [&](const Item& item) {
         addBefore(item.index);
         writer.add(item);
         return true;
@@ -205,9 +218,9 @@ SnapshotPtr CommittedLog::rescue(const CommittedLog& former, const Log& formerLo
 std::optional<CommittedLog::Span> CommittedLog::lossSince(const CommittedLog& former, const Log& formerLog,
                                                           Index committed) const
 {
-    const Span lost{std::max(committed, m_trimmed).next(), m_stored.completeFrom.previous()};
+    const Span lost{std::max(committed, m_trim.upTo).next(), m_stored.completeFrom.previous()};
     const auto hasNoValue = [](const Item& item) { return !item.value; };
-    if (lost.first > lost.last || former.forEachKept(formerLog, m_trimmed.next(), lost.last, hasNoValue))
+    if (lost.first > lost.last || former.forEachKept(formerLog, m_trim.upTo.next(), lost.last, hasNoValue))
         return std::nullopt;
     return lost;
 }

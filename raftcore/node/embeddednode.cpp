@@ -15,6 +15,9 @@ namespace {
 constexpr Duration maxLateness{100'000};
 // A cluster that can elect a leader rarely needs more attempts than this.
 constexpr int electionsBeforeForcing = 4;
+// Eight messages of this size fill the largest SendWindow. None can hold more than wire::mostEntries, because an encoded
+// entry has more than 32 bytes.
+constexpr std::size_t bulkBytes = 32 * wire::mostEntries;
 
 DrawElectionTimeout drawFrom(std::uint64_t seed, const NodeId& node, Incarnation incarnation)
 {
@@ -83,6 +86,9 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
     raft.stopsWhenBroken = true;
     raft.finishesRecoveryFirst = false; // a program may replace a member the moment it dies
+    raft.waitsForSlowNewcomers = true;
+    raft.maxBulkBytes = bulkBytes;
+    raft.maxInflightBytes = raft.maxInflightMessages * bulkBytes;
     return options;
 }
 
@@ -99,6 +105,8 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     auto roster = Roster::open(contents.notes, restored, founders(), m_options.id, contents.diskId);
     if (!roster)
         return roster.error();
+    if (auto conflict = MachineChoice::conflictWith(m_options, contents.notes, restored.snapshot))
+        return Error{std::move(*conflict)};
     ReplicaOptions options = replicaOptions(roster->founders());
     options.logNote = Roster::logNoteIn(contents.notes);
     if (!m_options.recordings.isEmpty()) {
@@ -131,6 +139,10 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
                                 answer(m_randomness.client, serial, outcome);
                             });
     m_health.emplace(m_options, *m_replica, host, *m_peers, m_log);
+    m_choice.emplace(m_options, contents.notes, *m_replica, host, *m_peers, m_log);
+    m_replica->setSnapshotCheck([this](const NodeId& sender, const SnapshotPtr& snapshot) {
+        return m_choice->acceptsSnapshot(m_now, sender, snapshot);
+    });
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
     if (m_failure) {
@@ -201,7 +213,10 @@ void EmbeddedNode::handle(const Input& input)
 
 void EmbeddedNode::settle()
 {
-    m_administrator->proceed(readClock());
+    m_choice->review(readClock());
+    if (!isAlive())
+        return;
+    m_administrator->proceed(m_now);
     tendLog();
     if (m_forcing)
         pursueForcedRecovery();
@@ -236,10 +251,18 @@ bool EmbeddedNode::pursuePlainLog()
         m_log.plainLogAwaitsEmptyStore(m_now, [this] { return m_replica->machine().contents().front().key; });
         return false;
     }
+    // One member with a wrong option must not stop a cluster that has a state machine.
+    const bool isAgreed = m_choice->hasMajority();
+    if (const std::optional<NodeId> odd = isAgreed ? std::nullopt : m_choice->oddMember(m_now)) {
+        m_log.plainLogAwaitsMachine(m_now, *odd);
+        return false;
+    }
     if (m_now >= m_nextPlainLogRequest && raft.leader()
-        && raft.log().termAt(raft.commitIndex()) == raft.currentTerm()) {
+        && raft.log().termAt(raft.commitIndex()) == raft.currentTerm()
+        && (isAgreed || m_choice->hearsEarlierRelease(m_now))) {
         m_nextPlainLogRequest = m_now + m_options.electionTimeoutMax; // This one may get lost.
-        m_administrator->append(m_now, std::string(CommittedLog::plainLogOrder));
+        m_administrator->append(m_now, std::string(CommittedLog::plainLogOrder),
+                                std::string(isAgreed ? CommittedLog::agreedMark : ""));
     }
     return true;
 }
@@ -255,8 +278,16 @@ void EmbeddedNode::tendLog()
         m_peers->noteLog();
     if (!m_isMakingSnapshot && log.isWorthASnapshot())
         m_replica->takeSnapshot(m_now, *this);
-    if (const auto lost = m_replica->takeLoss())
-        m_log.entriesLacking(lost->first, lost->last);
+    if (m_dueSnapshot && isAlive() && m_choice->allowsSnapshots(m_now))
+        beginSnapshot();
+    if (const auto lost = m_replica->takeLoss()) {
+        const NodeId sender = m_replica->raft().leader().value_or(NodeId());
+        m_log.entriesLacking(sender, !m_peers->keepsEntries(sender), lost->first, lost->last);
+    }
+    const bool isMixed = log.mode() == CommittedLog::Mode::Store && log.keptBytes() > 0
+        && (log.seen().commands || m_replica->machine().hash() != 0);
+    if (isMixed && !m_options.plainLog && !std::exchange(m_hasReportedMixedLog, true))
+        m_log.storeKeepsEntries();
 }
 
 void EmbeddedNode::reportChanges()
@@ -406,17 +437,29 @@ void EmbeddedNode::administer(std::uint64_t serial, const AdminOrder& order)
     handle([] { });
 }
 
-void EmbeddedNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver)
+void EmbeddedNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver,
+                             Subscriptions::Backlog backlog)
 {
     if (!isAlive())
         return receiver(RequestRejected{why::NodeDown{}});
-    m_subscriptions.add(id, from, std::move(receiver));
+    m_subscriptions.add(id, from, std::move(receiver), std::move(backlog));
     handle([] { });
 }
 
 void EmbeddedNode::unsubscribe(std::uint64_t id)
 {
     handle([&] { m_subscriptions.end(id, why::Aborted{}); });
+}
+
+void EmbeddedNode::runCallbacks(const std::function<void()>& callbacks)
+{
+    bool haveRun = false;
+    handle([&] {
+        haveRun = true;
+        callbacks();
+    });
+    if (!haveRun)
+        callbacks();
 }
 
 void EmbeddedNode::takeSnapshot()

@@ -3,6 +3,7 @@
 
 #include "raftcore/node/administrator.h"
 #include "raftcore/node/health.h"
+#include "raftcore/node/machinechoice.h"
 #include "raftcore/node/subscriptions.h"
 #include "raftcore/storage/disk.h"
 
@@ -47,10 +48,13 @@ public:
     // From the user.
     void submit(std::vector<ClientRequest> requests);
     void administer(std::uint64_t serial, const AdminOrder& order);
-    void subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver);
+    void subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver,
+                   Subscriptions::Backlog backlog = {});
     void unsubscribe(std::uint64_t id);
     void takeSnapshot();
     void forceRecovery();
+    void runCallbacks(
+        const std::function<void()>& callbacks); // as an input, so that a stall is noticed and bridged
 
 private:
     // embeddednodehost.cpp: what the replica asks for
@@ -63,7 +67,11 @@ private:
                  bool duplicate) override;
     void failed(const std::string& error) override;
     void answer(const std::string& client, std::uint64_t serial, const Answer& answer) override;
+    void answerRange(const std::string& client, std::uint64_t serial, Index last,
+                     std::function<Answer()> read) override;
+    Term termOfDiscarded(Index index) override { return m_peers->termAt(index); }
     SnapshotPtr makeSnapshot(std::function<SnapshotPtr()> make) override;
+    void beginSnapshot();
     void noteBroken(const char* condition); // for RAFT_ASSERT
     void publishStatus(bool withFollowers);
 
@@ -112,18 +120,20 @@ private:
     std::optional<Peers> m_peers;
     std::optional<Administrator> m_administrator;
     std::optional<Health> m_health;
+    std::optional<MachineChoice> m_choice;
     std::optional<Forcing> m_forcing;
     std::optional<std::string> m_failure; // why it must not go on
     bool m_isStopped = false;
     Written m_written;
     bool m_isMakingSnapshot = false, m_owesSnapshot = false;
+    std::function<SnapshotPtr()> m_dueSnapshot; // It waits until MachineChoice allows it.
     Time m_nextPlainLogRequest{};
     Index m_notedTrim;
 
     // What the user was last told.
     std::optional<NodeId> m_leader;
     Term m_leaderTerm;
-    bool m_wasRecovering = false, m_wasMember = false;
+    bool m_wasRecovering = false, m_wasMember = false, m_hasReportedMixedLog = false;
     std::optional<std::uint64_t> m_publishedAddresses; // their version; none: the members have changed
 
     // The node's time is the clock's, less what readClock() has given away.

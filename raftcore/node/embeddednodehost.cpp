@@ -63,6 +63,9 @@ void EmbeddedNode::observe(const Observation& observation)
     if ((appended != nullptr && isAdminEntry(*appended->entry))
         || std::holds_alternative<LogTruncated>(observation))
         m_peers->logChanged();
+    if (const auto* noted = std::get_if<SnapshotNoted>(&observation);
+        noted != nullptr && noted->what == SnapshotNoted::What::Installed)
+        m_health->snapshotReceived(m_replica->raft().lastWrite(), m_replica->raft().snapshot()->data.size());
     if (std::holds_alternative<ConfigurationTaken>(observation))
         m_publishedAddresses.reset();
     const auto* role = std::get_if<RoleChanged>(&observation);
@@ -96,10 +99,16 @@ SnapshotPtr EmbeddedNode::makeSnapshot(std::function<SnapshotPtr()> make)
 {
     RAFT_ASSERT(!m_isMakingSnapshot);
     m_isMakingSnapshot = true;
-    m_peers->noteLog();
-    if (isAlive())
-        m_io.makeSnapshot(std::move(make));
+    m_dueSnapshot = std::move(make);
     return nullptr;
+}
+
+// The notes go first, because they must be in every file that has the snapshot.
+void EmbeddedNode::beginSnapshot()
+{
+    m_peers->noteLog();
+    m_peers->storeChanges(m_now);
+    m_io.makeSnapshot(std::exchange(m_dueSnapshot, nullptr));
 }
 
 void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const Answer& answer)
@@ -109,6 +118,17 @@ void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const
     m_recorder.answered(serial, answer);
     publishStatus(false); // whoever has the answer must find a status that is at least as new
     m_io.answer(serial, answer);
+}
+
+void EmbeddedNode::answerRange(const std::string& client, std::uint64_t serial, Index last,
+                               std::function<Answer()> read)
+{
+    const Answer withoutEntries = RequestAccepted{{}, last, {}};
+    if (m_administrator->isOwnClient(client))
+        return m_administrator->answer(serial, withoutEntries);
+    m_recorder.answered(serial, withoutEntries);
+    publishStatus(false);
+    m_io.answerRange(serial, std::move(read));
 }
 
 void EmbeddedNode::publishStatus(bool withFollowers)

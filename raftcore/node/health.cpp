@@ -67,6 +67,13 @@ bool Health::reviewStep(Time now, Duration step)
     return total > m_maxStall && step < m_maxStall + m_replica.raft().options().electionTimeoutMax;
 }
 
+void Health::snapshotReceived(WriteToken write, std::size_t bytes)
+{
+    constexpr std::int64_t bytesPerMicrosecond = 10; // which any working disk manages
+    m_longWrite = write;
+    m_longWriteTime = Duration(static_cast<std::int64_t>(bytes) / bytesPerMicrosecond);
+}
+
 bool Health::reviewDisk(Time now)
 {
     const Raft& raft = m_replica.raft();
@@ -74,7 +81,9 @@ bool Health::reviewDisk(Time now)
         m_diskAskedAt.reset();
     else if (!m_diskAskedAt)
         m_diskAskedAt = now;
-    const bool isStalled = m_diskAskedAt && now - *m_diskAskedAt > m_slow;
+    // The write after the long one waits for SQLite's checkpoint, which copies the same bytes.
+    const Duration limit = m_slow + (raft.lastDurable() <= m_longWrite ? m_longWriteTime : Duration());
+    const bool isStalled = m_diskAskedAt && now - *m_diskAskedAt > limit;
     if (isStalled)
         m_log.diskStalled(now, now - *m_diskAskedAt, !m_isDiskStalled);
     else if (m_isDiskStalled)

@@ -17,7 +17,8 @@ public:
     Health(const NodeOptions& options, Replica& replica, ReplicaHost& host, Peers& peers, OperatorLog& log);
 
     void diskAnswered() { m_diskAskedAt.reset(); }
-    void review(Time now, Duration step); // after each input, which took `step`
+    void snapshotReceived(WriteToken write, std::size_t bytes); // It is written at once, which may take long.
+    void review(Time now, Duration step);                       // after each input, which took `step`
     bool isDiskStalled() const { return m_isDiskStalled; }
 
 private:
@@ -43,6 +44,8 @@ private:
     // The slow steps of the last minute: when each ended, and how much it has added to the wait.
     std::deque<std::pair<Time, Duration>> m_slowSteps;
     std::optional<Time> m_diskAskedAt; // since when the disk has finished none of its work
+    WriteToken m_longWrite;
+    Duration m_longWriteTime{}; // It may take this much longer than others.
     bool m_isDiskStalled = false;
     Time m_gaveWayAt{};
 };

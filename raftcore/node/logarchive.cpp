@@ -38,6 +38,7 @@ std::optional<LogArchive> LogArchive::open(std::string_view bytes, Index end)
 {
     LogArchive archive;
     archive.m_bytes = bytes.size();
+    Blocks blocks;
     for (Index last; !bytes.empty();) {
         const auto gap = bytes::takeNumber(bytes);
         const auto count = bytes::takeNumber(bytes);
@@ -47,17 +48,18 @@ std::optional<LogArchive> LogArchive::open(std::string_view bytes, Index end)
         if (!gap || !count || !term || !values || *count == 0 || *count > values->size() || *gap > room
             || *count > room - *gap)
             return std::nullopt;
-        archive.m_blocks.push_back({last + *gap + 1, last + *gap + *count, Term(*term), *values});
-        last = archive.m_blocks.back().last;
+        blocks.push_back({last + *gap + 1, last + *gap + *count, Term(*term), *values});
+        last = blocks.back().last;
     }
+    archive.m_blocks = std::make_shared<Blocks>(std::move(blocks));
     return archive;
 }
 
 // The snapshot's checksum protects the values. Even so, a wrong length never leads outside its block.
 bool LogArchive::forEach(Index from, Index to, const Visit& visit) const
 {
-    auto block = std::ranges::lower_bound(m_blocks, from, {}, &Block::last);
-    for (; block != m_blocks.end() && std::max(from, block->first) <= to; ++block) {
+    auto block = std::ranges::lower_bound(*m_blocks, from, {}, &Block::last);
+    for (; block != m_blocks->end() && std::max(from, block->first) <= to; ++block) {
         std::string_view rest = block->values;
         for (Index index = block->first; index <= std::min(block->last, to); index = index.next()) {
             Item item{index, block->term, std::nullopt};
@@ -74,8 +76,8 @@ bool LogArchive::forEach(Index from, Index to, const Visit& visit) const
 
 bool LogArchive::contains(Index index) const
 {
-    const auto block = std::ranges::lower_bound(m_blocks, index, {}, &Block::last);
-    return block != m_blocks.end() && block->first <= index;
+    const auto block = std::ranges::lower_bound(*m_blocks, index, {}, &Block::last);
+    return block != m_blocks->end() && block->first <= index;
 }
 
 } // namespace raft

@@ -4,6 +4,7 @@
 #include "raftcore/consensus/types.h"
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -49,7 +50,9 @@ private:
         Term term;
         std::string_view values;
     };
-    std::vector<Block> m_blocks;
+    using Blocks = std::vector<Block>;
+    std::shared_ptr<const Blocks> m_blocks =
+        std::make_shared<Blocks>(); // Each reader of a range takes a copy of this.
     std::size_t m_bytes = 0;
 };
 

@@ -189,6 +189,15 @@ void LogHistory::enter(const wire::Epoch& epoch)
     ++m_version;
 }
 
+// Some starts may be missing. An entry is of the term that began last before it only if no other term lies between.
+Term LogHistory::termAt(Index index) const
+{
+    const auto next = std::ranges::upper_bound(m_own.starts, index, {}, indexOfStart);
+    const Term highest = next == m_own.starts.end() ? m_own.last.term : next->before;
+    const Term lowest = next == m_own.starts.begin() ? Term(1) : std::prev(next)->first.term;
+    return lowest == highest ? lowest : Term();
+}
+
 wire::History LogHistory::outline() const
 {
     const auto count = static_cast<std::ptrdiff_t>(std::min(wire::History::maxStarts, m_own.starts.size()));

@@ -44,7 +44,8 @@ public:
     const wire::LogPoint& last() const { return m_own.last; }
     const wire::LogPoint& committed() const { return m_own.committed; }
     std::uint64_t version() const { return m_version; } // rises with each change that can change a verdict
-    wire::History outline() const;                      // with only the newest starts
+    Term termAt(Index index) const; // of an entry of the log, compacted or not; 0 if it is not known
+    wire::History outline() const;  // with only the newest starts
 
     bool contradicts(const wire::History& other) const;
     // These two are proofs only together with !contradicts().

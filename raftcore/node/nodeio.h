@@ -28,6 +28,8 @@ public:
     virtual void makeSnapshot(std::function<SnapshotPtr()> make) = 0;
 
     virtual void answer(std::uint64_t serial, const Answer& answer) = 0;
+    virtual void answerRange(std::uint64_t serial,
+                             std::function<Answer()> read) = 0; // Any thread may call `read`.
     // The state machine of a node whose user has none. The simulation watches it, and makes it slow.
     virtual std::unique_ptr<StateMachine> makeStore() { return std::make_unique<KeyValueMachine>(); }
 

@@ -192,14 +192,52 @@ void OperatorLog::sourceHasLeft(const NodeId& source)
             .arg(nameOf(source)));
 }
 
-void OperatorLog::entriesLacking(Index first, Index last)
+void OperatorLog::entriesLacking(const NodeId& sender, bool isEarlierRelease, Index first, Index last)
 {
-    write(tr("Warning: the leader's snapshot has none of the entries %1 to %2. If a member of release 0.7.0 "
-             "or earlier has compacted "
-             "them, those that were no key-value commands are lost here. This node keeps its entries before "
-             "%1. Upgrade all members.")
-              .arg(first.value())
-              .arg(last.value()));
+    QString line =
+        tr("Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value "
+           "commands are lost here. This node keeps its entries before %2.")
+            .arg(nameOf(sender), QString::number(first.value()), QString::number(last.value()));
+    if (isEarlierRelease)
+        line += u' '
+            + tr("%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.").arg(nameOf(sender));
+    write(line);
+}
+
+void OperatorLog::snapshotLacksEntries(Time now, const NodeId& sender)
+{
+    if (isDue(now, "snapshot " + sender.toString()))
+        write(
+            tr("This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind "
+               "until another member leads. If %1 has run with the option stateMachine, start it without "
+               "that "
+               "option, with a new file and lostFile.")
+                .arg(nameOf(sender)));
+}
+
+void OperatorLog::machinesDiffer(Time now, const NodeId& member, bool hasOwnMachine)
+{
+    if (isDue(now, "machine"))
+        write(tr("%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most "
+                 "voters agree, this node takes no snapshots.")
+                  .arg(hasOwnMachine ? m_self : nameOf(member), hasOwnMachine ? nameOf(member) : m_self));
+}
+
+void OperatorLog::storeKeepsEntries()
+{
+    write(tr(
+        "This cluster holds both key-value commands and other entries. Snapshots keep the other entries, "
+        "and discard the commands, even one such as \"get milk\". If the cluster is meant to be a log, set "
+        "the option plainLog."));
+}
+
+void OperatorLog::plainLogAwaitsMachine(Time now, const NodeId& member)
+{
+    if (isDue(now, "plain log machine"))
+        write(tr("The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that "
+                 "option "
+                 "there, or start this node without plainLog. Until then, it takes no snapshots.")
+                  .arg(nameOf(member)));
 }
 
 void OperatorLog::plainLogAwaitsUpgrade(Time now, const NodeId& member)
@@ -469,6 +507,21 @@ std::string OperatorLog::strayFounders(const NodeId& leader)
               "files "
               "to a safe place, and start it with the cluster's founders, or to join.")
         .arg(nameOf(leader))
+        .toStdString();
+}
+
+std::string OperatorLog::oddMachine(bool hasOwnMachine, bool hasPlainLog)
+{
+    if (hasOwnMachine)
+        return tr("This node has the option stateMachine, but its cluster has none, and keeps entries that "
+                  "this "
+                  "node would discard. Start it without stateMachine.")
+            .toStdString();
+    return (hasPlainLog
+                ? tr("This node has the option plainLog, but its cluster has a state machine. Start it "
+                     "with the cluster's stateMachine instead.")
+                : tr("This node lacks the option stateMachine, which its cluster has. Start it with the "
+                     "cluster's stateMachine."))
         .toStdString();
 }
 

@@ -58,7 +58,11 @@ public:
     void removed();
     void plainLogAwaitsUpgrade(Time now, const NodeId& member);
     void plainLogAwaitsEmptyStore(Time now, const std::function<std::string()>& firstKey);
-    void entriesLacking(Index first, Index last);
+    void plainLogAwaitsMachine(Time now, const NodeId& member);
+    void storeKeepsEntries();
+    void machinesDiffer(Time now, const NodeId& member, bool hasOwnMachine);
+    void snapshotLacksEntries(Time now, const NodeId& sender);
+    void entriesLacking(const NodeId& sender, bool isEarlierRelease, Index first, Index last);
     void stalled(Duration limit); // from any thread
     void resumed();
     void slowStep(Time now, Duration step);
@@ -75,6 +79,8 @@ public:
     static std::string strayHistory(const NodeId& leader, bool wasForced);
     static std::string strayEntries(const NodeId& leader,
                                     Index first); // which a forced recovery has given up
+    // Why a node stops whose option stateMachine differs from its cluster's.
+    static std::string oddMachine(bool hasOwnMachine, bool hasPlainLog);
 
 private:
     void endForcing(const QString& line);

@@ -163,6 +163,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
     disks.keepsEntries = disks.takesReminders = true;
+    disks.machine = m_machine;
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
         disks.past = m_roster.history().pastUpTo(*link.provesAfter);
@@ -410,6 +411,57 @@ bool Peers::declines(const NodeId& member) const
 {
     const auto link = m_links.find(member);
     return link != m_links.end() && link->second.declines;
+}
+
+// ---------------------------------------------------------------- for MachineChoice
+
+void Peers::setMachine(Time now, wire::Machine machine)
+{
+    m_machine = machine;
+    if (!machine.isFixed)
+        return;
+    m_roster.fixMachine(machine.isOwn);
+    storeChanges(now);
+    m_disksDue = Time();
+}
+
+std::optional<wire::Machine> Peers::machineOf(const NodeId& node) const
+{
+    if (node == m_node.options.id)
+        return m_machine;
+    const auto link = m_links.find(node);
+    if (link == m_links.end())
+        return std::nullopt;
+    // A node with a new file may stop for its options before it has shown that it has taken the identity.
+    const std::optional<Roster::Kinship> kinship = link->second.kinship;
+    const bool mayBeOfCluster =
+        kinship == Roster::Kinship::SameCluster || kinship == Roster::Kinship::Undecided;
+    return mayBeOfCluster ? link->second.machine : std::nullopt;
+}
+
+std::optional<NodeId> Peers::findRunning(
+    Time now, const std::function<bool(std::optional<wire::Machine>)>& matches) const
+{
+    for (const auto& [peer, link] : m_links) {
+        // A node of 0.2.0 sends no greeting, so it is never judged.
+        const bool isOfCluster =
+            link.kinship == Roster::Kinship::SameCluster || (!link.kinship && !link.keepsEntries);
+        if (isOfCluster && matches(link.machine) && wasHeardSince(peer, now - maxSilence))
+            return peer;
+    }
+    return std::nullopt;
+}
+
+bool Peers::keepsEntries(const NodeId& peer) const
+{
+    const auto link = m_links.find(peer);
+    return link != m_links.end() && link->second.keepsEntries;
+}
+
+Term Peers::termAt(Index index)
+{
+    m_roster.history().update(m_node.replica.raft());
+    return m_roster.history().termAt(index);
 }
 
 // ---------------------------------------------------------------- for the administrator

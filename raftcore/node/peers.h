@@ -49,6 +49,7 @@ public:
     void notesStored();
     void appliedNoOp(const Entry& entry) { m_roster.applied(entry); }
     void noteLog() { m_roster.setLogNote(m_node.replica.committed().note()); }
+    void storeChanges(Time now); // of the notes
     void logChanged() { m_areAddressesStale = true; }
 
     const std::string& identity() const { return m_roster.identity(); }
@@ -75,6 +76,19 @@ public:
     void setDeclining(bool declines);
     bool declines(const NodeId& member) const;
     bool isStoringNotes() const { return !m_storingMarks.empty(); }
+
+    // For MachineChoice.
+    void setMachine(Time now, wire::Machine machine);
+    std::optional<wire::Machine> machineOf(
+        const NodeId& node) const; // as it said last, unless it is a stranger
+    // The first peer of this cluster that is running and `matches`. An earlier release names no machine.
+    std::optional<NodeId> findRunning(Time now,
+                                      const std::function<bool(std::optional<wire::Machine>)>& matches) const;
+    bool keepsEntries(const NodeId& peer) const;
+    // Whether this node prefers its own results to those of a leader with the other choice.
+    void preferOwnResults(bool prefers) { m_prefersOwnResults = prefers; }
+
+    Term termAt(Index index); // see LogHistory::termAt()
 
     // For the administrator.
     std::vector<std::string> unloggedMoves() const; // the entries that would store NodeOptions::movedMembers
@@ -120,6 +134,7 @@ private:
         bool declines = false;
         bool keepsEntries = false;
         bool takesReminders = false;
+        std::optional<wire::Machine> machine{};
         bool knewFormerDisk = false; // of this node
         std::optional<Term> provesAfter{};
         bool wasUnproven = false;                 // at the last tick
@@ -136,7 +151,6 @@ private:
     bool sendLink(const NodeId& to, const wire::LinkMessage& message); // false if it does not fit a datagram
     void sendDisks(const NodeId& to, Time now, bool asks = false);
     void storeNotes();
-    void storeChanges(Time now);
     void tick(Time now);
     void watchSilence(const NodeId& member, Time now);
     void adviseWithoutLeader(Time now);
@@ -198,6 +212,8 @@ private:
     Time m_tickDue{}, m_disksDue{};
     std::uint64_t m_reviewedVersion = 0; // of the history
     bool m_declines = false;
+    wire::Machine m_machine;
+    bool m_prefersOwnResults = false;
     bool m_wasForcedAtStart = false;
     bool m_isForced = false; // the replica may still count recovering nodes as votes
 

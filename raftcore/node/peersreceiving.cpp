@@ -209,6 +209,8 @@ void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
     link.history.reset();
     link.verdict.reset();
     link.provesAfter.reset();
+    link.machine.reset();
+    link.keepsEntries = false;
     link.sender.startOver(now);
 }
 
@@ -269,6 +271,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
     using enum Roster::Kinship;
     if (!link.start.sent(envelope))
         meetStart(now, link, envelope);
+    link.keepsEntries = disks.keepsEntries; // A refusal shows the sender's release too.
     Roster::Kinship kinship = m_roster.meet(envelope, disks, m_node.replica.raft());
     if (kinship == SameAfterDiscard) {
         m_node.keepAlive.clear();
@@ -288,7 +291,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         link.verdict = disks.verdict;
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
-        link.keepsEntries = disks.keepsEntries;
+        link.machine = disks.machine;
         link.takesReminders = disks.takesReminders;
         link.provesAfter = disks.provesAfter;
         link.knewFormerDisk =
@@ -414,14 +417,18 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         m_node.recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
     // After a forced recovery, a follower may have committed more than its leader holds. Raft would ignore its replies for good, and
     // never send it the entries from which it learns that.
-    std::optional<Message> limited;
+    std::optional<Message> changed;
     if (const auto* reply = std::get_if<EntriesAccepted>(&datagram.body);
         reply != nullptr && reply->matchIndex > m_node.replica.raft().log().lastIndex())
-        std::get<EntriesAccepted>(limited.emplace(*reply)).matchIndex = reply->prevLogIndex;
+        std::get<EntriesAccepted>(changed.emplace(*reply)).matchIndex = reply->prevLogIndex;
+    // The replica computes a result that has not come with the reply.
+    if (const auto* reply = std::get_if<ForwardResult>(&datagram.body); reply != nullptr && reply->ok
+        && m_prefersOwnResults && link.machine && link.machine->isOwn != m_machine.isOwn)
+        std::get<ForwardResult>(changed.emplace(*reply)).reason = resultTooLarge;
     if (std::holds_alternative<InstallSnapshot>(datagram.body))
         m_node.replica.setLeaderEntries(
             entriesOfLeader(m_roster.history().outline().committed, link.history));
-    m_node.replica.receive(now, envelope.src, envelope.incarnation, limited ? *limited : datagram.body,
+    m_node.replica.receive(now, envelope.src, envelope.incarnation, changed ? *changed : datagram.body,
                            m_node.host, envelope.disk);
     if (!std::holds_alternative<InstallSnapshot>(datagram.body))
         return;

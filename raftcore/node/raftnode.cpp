@@ -2,6 +2,7 @@
 #include "raftcore/node/raftnode.h"
 
 #include "raftcore/node/newcluster.h"
+#include "raftcore/node/readerthreads.h"
 #include "raftcore/node/udpnode.h"
 #include "raftcore/storage/backup.h"
 
@@ -77,6 +78,13 @@ std::size_t bytesOf(const NodeChannel::Body& body)
     return bytes;
 }
 
+NodeChannel::Prepare onlyFinishing(NodeChannel::Done done)
+{
+    return [done = std::make_shared<NodeChannel::Done>(std::move(done))](const Answer& answer) -> NodeChannel::Finish {
+        return [done, &answer] { (*done)(answer); };
+    };
+}
+
 } // namespace
 
 class NodeChannel::Impl {
@@ -90,12 +98,14 @@ public:
     std::unique_ptr<UdpNode> node;
     SharedStatus status;
     std::atomic<quint64> posted = 0, subscribed = 0;
+    ReaderThreads readers{[this] { onNode([this](EmbeddedNode& logic) { logic.runCallbacks([this] { readers.finish(); }); }); }};
 
     std::mutex mutex;
     std::uint64_t nextSerial = 1;                // under mutex
     struct Waiting {
         Done done;
         std::size_t bytes = 0;
+        std::shared_ptr<const Prepare> prepare; // of a range
     };
     std::unordered_map<std::uint64_t, Waiting> waiting; // under mutex
     std::size_t waitingBytes = 0;                    // under mutex
@@ -121,11 +131,11 @@ public:
     }
 
     // The first of `serials` new serials, under which `done` now waits. 0: too much is waiting, and `done` was told.
-    std::uint64_t admit(std::size_t serials, std::size_t bytes, Done& done)
+    std::uint64_t admit(std::size_t serials, std::size_t bytes, Done& done, std::shared_ptr<const Prepare> prepare = {})
     {
         std::unique_lock lock(mutex);
         if (waiting.size() < mostWaiting && waitingBytes + bytes <= maxWaitingBytes) {
-            waiting.emplace(nextSerial, Waiting{std::move(done), bytes});
+            waiting.emplace(nextSerial, Waiting{std::move(done), bytes, std::move(prepare)});
             waitingBytes += bytes;
             return std::exchange(nextSerial, nextSerial + serials);
         }
@@ -139,19 +149,42 @@ public:
         return 0;
     }
 
+    // One event carries all requests that arrive before the node gets to them.
+    void enqueue(std::uint64_t serial, Body body)
+    {
+        const std::lock_guard lock(mutex);
+        inbox.push_back({client, serial, std::move(body)});
+        if (inbox.size() == 1 && !isClosing)
+            node->announceRequests();
+    }
+
+    Waiting take(std::uint64_t serial)
+    {
+        const std::lock_guard lock(mutex);
+        auto taken = waiting.extract(serial);
+        if (!taken)
+            return {};
+        waitingBytes -= taken.mapped().bytes;
+        return std::move(taken.mapped());
+    }
+
     void answered(std::uint64_t serial, const Answer& answer)
     {
-        Done done;
-        {
-            const std::lock_guard lock(mutex);
-            const auto it = waiting.find(serial);
-            if (it == waiting.end())
-                return;
-            done = std::move(it->second.done);
-            waitingBytes -= it->second.bytes;
-            waiting.erase(it);
-        }
-        done(answer);
+        if (const Waiting request = take(serial); request.done)
+            request.done(answer);
+    }
+
+    // The range counts as waiting until a thread is free for it.
+    void rangeAnswered(std::uint64_t serial, std::function<Answer()> read)
+    {
+        std::unique_lock lock(mutex);
+        std::shared_ptr<const Prepare> prepare = waiting.at(serial).prepare;
+        lock.unlock();
+        auto takeAndRead = [this, serial, read = std::move(read)] {
+            take(serial);
+            return read();
+        };
+        readers.answer(std::move(takeAndRead), std::move(prepare));
     }
 };
 
@@ -167,6 +200,7 @@ NodeChannel::~NodeChannel()
         &m_impl->context,
         [this] {
             m_impl->node.reset();
+            m_impl->readers.drain();
             m_impl->thread.quit();
         },
         Qt::QueuedConnection);
@@ -181,15 +215,19 @@ UdpAddress NodeChannel::address() const { return m_impl->address; }
 
 void NodeChannel::request(Body body, Done done)
 {
+    if (const auto* range = std::get_if<RangeRequest>(&body))
+        return read(*range, onlyFinishing(std::move(done)));
     const auto* append = std::get_if<AppendRequest>(&body);
-    const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, bytesOf(body), done);
-    if (serial == 0)
-        return;
-    // One event carries all requests that arrive before the node gets to them.
-    const std::lock_guard lock(m_impl->mutex);
-    m_impl->inbox.push_back({m_impl->client, serial, std::move(body)});
-    if (m_impl->inbox.size() == 1 && !m_impl->isClosing)
-        m_impl->node->announceRequests();
+    if (const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, bytesOf(body), done))
+        m_impl->enqueue(serial, std::move(body));
+}
+
+void NodeChannel::read(RangeRequest range, Prepare prepare)
+{
+    auto shared = std::make_shared<const Prepare>(std::move(prepare));
+    Done rejected = [shared](const Answer& answer) { ReaderThreads::answerAtOnce(answer, *shared); };
+    if (const std::uint64_t serial = m_impl->admit(1, 0, rejected, std::move(shared)))
+        m_impl->enqueue(serial, range);
 }
 
 void NodeChannel::administer(client::AdminRequest request, Done done)
@@ -212,8 +250,15 @@ void NodeChannel::trim(Index upTo, Done done)
 
 quint64 NodeChannel::subscribe(Index from, Done receiver)
 {
+    return follow(from, onlyFinishing(std::move(receiver)));
+}
+
+quint64 NodeChannel::follow(Index from, Prepare prepare)
+{
     const quint64 id = ++m_impl->subscribed;
-    m_impl->onNode([id, from, receiver = std::move(receiver)](EmbeddedNode& node) { node.subscribe(id, from, receiver); });
+    m_impl->onNode([id, from, reader = m_impl->readers.newReader(std::move(prepare))](EmbeddedNode& node) {
+        node.subscribe(id, from, reader.receiver, reader.backlog);
+    });
     return id;
 }
 
@@ -290,7 +335,8 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
         [shared, &begun, options = std::move(options)]() mutable {
             shared->node = std::make_unique<UdpNode>(
                 std::move(options), shared->client, shared->status, [shared] { return shared->takeInbox(); },
-                [shared](std::uint64_t serial, const Answer& answer) { shared->answered(serial, answer); });
+                [shared](std::uint64_t serial, const Answer& answer) { shared->answered(serial, answer); },
+                [shared](std::uint64_t serial, std::function<Answer()> read) { shared->rangeAnswered(serial, std::move(read)); });
             shared->node->begin([&begun](Result<Ok> result) { begun.set_value(std::move(result)); });
         },
         Qt::QueuedConnection);

@@ -19,6 +19,10 @@ class NodeChannel : public QObject {
 
 public:
     using Done = std::function<void(const Answer&)>;
+    // Prepare does the slow work on an answer, such as decoding it. If the answer has entries, it runs on a thread of its
+    // own. What it returns, unless that is null, is then called on the node's thread. The answer lives until then.
+    using Finish = std::function<void()>;
+    using Prepare = std::function<Finish(const Answer&)>;
     using Body = decltype(ClientRequest::body);
     static constexpr std::size_t mostWaiting = 4'096; // requests; more are refused at once
     static constexpr std::size_t maxWaitingBytes = 32U << 20U; // of their entries and queries, likewise
@@ -28,6 +32,7 @@ public:
     // Any thread. `done` is called once, on the node's thread (or at once, when too much is waiting): it must not
     // block, and must not destroy the channel.
     void request(Body body, Done done);
+    void read(RangeRequest range, Prepare prepare); // any thread; like request()
     // Any thread. The answer comes as the signal answered().
     quint64 post(Body body);
     // Any thread; `done` as in request(). Accepted once this node sees the change committed, or the new leader.
@@ -42,6 +47,7 @@ public:
     // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on the node's thread.
     // Its last call is a rejection: the node stopped, unsubscribe() was called, or the next entry is trimmed or compacted.
     quint64 subscribe(Index from, Done receiver);
+    quint64 follow(Index from, Prepare prepare); // like subscribe(); one batch is finished before the next is prepared
     void unsubscribe(quint64 subscription);
 
     NodeStatus status() const; // any thread, callbacks included; it does not wait for the node

@@ -45,9 +45,37 @@ bool shortenTo(RangeRequest& range, Index end)
 
 } // namespace
 
+// Shortens a range that exceeds its size within the entries that this node has applied or fetched.
+void Replica::endPage(Pending& pending) const
+{
+    auto& range = std::get<RangeRequest>(pending.request.body);
+    if (range.maxBytes == UINT64_MAX)
+        return;
+    std::optional<std::uint64_t> bytes; // none before the first value
+    const auto fits = [&](const LogArchive::Item& item) {
+        if (!item.value)
+            return true;
+        const bool isFirst = !bytes;
+        bytes = bytes.value_or(0) + item.value->size();
+        if (isFirst || *bytes <= range.maxBytes)
+            return true;
+        range.to = item.index.previous();
+        range.stopsAtEnd = false;
+        return false;
+    };
+    m_committed.forEach(m_raft.log(), range.from, std::min(range.to, readableIndex()), fits);
+    const RequestAccepted& fetched = pending.fetched;
+    for (std::size_t k = 0; k < fetched.entries.size() && fetched.indexes[k] <= range.to; ++k) {
+        const Entry& entry = *fetched.entries[k];
+        if (fetched.indexes[k] > readableIndex() && entry.type == EntryType::Command && !isAdminEntry(entry))
+            fits({fetched.indexes[k], entry.term, entry.data});
+    }
+}
+
 // This node has applied the whole range, or all that was committed when it was asked for.
 void Replica::answerRange(PendingMap::iterator it, ReplicaHost& host)
 {
+    endPage(it->second);
     auto& range = std::get<RangeRequest>(it->second.request.body);
     if (range.to > readableIndex() && !shortenTo(range, readableIndex()))
         return refuse(it, why::NotCommitted{range.to, readableIndex()}, host);
@@ -66,7 +94,8 @@ RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
     const Log& log = m_raft.log();
     const std::size_t maxBytes = m_raft.allowsLargeBatches() ? bytesInFragments : m_options.maxResultBytes;
     if (!m_options.refusesUnconfirmed)
-        return m_committed.read(log, range.from, range.to, {wire::mostEntries, maxBytes, true});
+        return m_committed.read(log, range.from, range.to,
+                                {.entries = wire::mostEntries, .encodedBytes = maxBytes, .endsAtGap = true});
     Index last = range.from;
     for (std::size_t bytes = wire::encodedSize(*log.at(last)); last < range.to; last = last.next()) {
         bytes += wire::encodedSize(*log.at(last.next()));
@@ -114,6 +143,7 @@ void Replica::rangeAnswered(Time now, PendingMap::iterator it, const ForwardResu
             fetched.indexes.emplace_back(result.lastIndex.value() + 1 - left);
         fetched.entries.insert(fetched.entries.end(), result.entries.begin(), result.entries.end());
         fetched.lastIndex = result.lastIndex;
+        endPage(pending);
     } else {
         const Why reason = whyOfForward(result);
         const auto* end = std::get_if<why::NotCommitted>(&reason);
@@ -124,12 +154,13 @@ void Replica::rangeAnswered(Time now, PendingMap::iterator it, const ForwardResu
                           fetched.entries.empty() ? end->commitIndex
                                                   : std::max(end->commitIndex, fetched.lastIndex)))
             return forwardRefused(now, it, result, host);
+        endPage(pending);
         if (range.to <= readableIndex())
             return acceptRange(it, range.to, host);
     }
     if (fetched.lastIndex < range.to)
         return forward(now, it, pending.leader, host);
-    acceptRange(it, pending.fetchedFrom.previous(), host);
+    acceptRange(it, std::min(pending.fetchedFrom.previous(), range.to), host);
 }
 
 // The entries after `ownUpTo` are those that were fetched.
@@ -139,15 +170,25 @@ void Replica::acceptRange(PendingMap::iterator it, Index ownUpTo, ReplicaHost& h
     const auto& range = std::get<RangeRequest>(it->second.request.body);
     if (range.from <= ownUpTo && !m_committed.canRead(log, range.from, range.to))
         return refuse(it, beginsAt(m_committed.firstIndex(log)), host);
-    RequestAccepted accepted = m_committed.read(log, range.from, ownUpTo, {});
-    if (const RequestAccepted& fetched = it->second.fetched; ownUpTo < range.to) {
-        accepted.entries.insert(accepted.entries.end(), fetched.entries.begin(), fetched.entries.end());
-        accepted.indexes.insert(accepted.indexes.end(), fetched.indexes.begin(), fetched.indexes.end());
-    }
-    accepted.lastIndex = range.to;
-    if (!isEmbedded() && !m_options.refusesUnconfirmed)
-        accepted.result = valuesAsText(accepted);
-    accept(it, std::move(accepted), host);
+    auto readOwn = m_committed.readLater(log, range.from, ownUpTo);
+    const Index last = range.to;
+    const bool needsText = !isEmbedded() && !m_options.refusesUnconfirmed;
+    Pending pending = take(it);
+    auto read = [readOwn = std::move(readOwn), fetched = std::move(pending.fetched), ownUpTo, last,
+                 needsText] {
+        RequestAccepted accepted = readOwn();
+        for (std::size_t k = 0; k < fetched.entries.size(); ++k) {
+            if (fetched.indexes[k] > ownUpTo && fetched.indexes[k] <= last) {
+                accepted.entries.push_back(fetched.entries[k]);
+                accepted.indexes.push_back(fetched.indexes[k]);
+            }
+        }
+        accepted.lastIndex = last;
+        if (needsText)
+            accepted.result = valuesAsText(accepted);
+        return Answer(std::move(accepted));
+    };
+    host.answerRange(pending.request.client, pending.request.serial, last, std::move(read));
 }
 
 } // namespace raft

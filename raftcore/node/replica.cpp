@@ -185,6 +185,8 @@ void Replica::carryOut(ReplicaHost& host)
             },
             effect);
     }
+    if (isEmbedded() && m_committed.brokenInvariant() != nullptr) // A lesson may break a rule on purpose.
+        host.failed(std::string("an assertion failed in the committed log: ") + m_committed.brokenInvariant());
     const bool awaitsPlainLog = m_options.waitsForPlainLog && m_committed.mode() != CommittedLog::Mode::Plain;
     m_raft.setBytesBetweenSnapshots(awaitsPlainLog ? UINT64_MAX : m_committed.bytesBetweenSnapshots());
     effects.clear();
@@ -312,10 +314,14 @@ void Replica::answerFromTable(PendingMap::iterator it, SessionTable::Standing st
     case SessionTable::Standing::New:
     case SessionTable::Standing::Repeated:
         return acceptFromTable(it, term, host);
-    case SessionTable::Standing::Outdated:
-        return reject(it, why::BadRequest{"the client has acknowledged the answer to serial "
-                                          + std::to_string(it->second.entries.back().serial)},
+    case SessionTable::Standing::Outdated: {
+        // The table cannot tell a reply that the client has acknowledged from one that newer replies have pushed out.
+        const char* const cause = m_raft.options().has(OldBehavior::ForwardsOnce)
+            ? "the client has acknowledged the answer to serial "
+            : "the session no longer keeps the reply to serial ";
+        return reject(it, why::BadRequest{cause + std::to_string(it->second.entries.back().serial)},
                       RequestRejected::Class::OutcomeUnknown, host);
+    }
     case SessionTable::Standing::Unknown:
         return refuse(it, why::SessionUnknown{it->second.session}, host);
     }
@@ -337,7 +343,7 @@ void Replica::acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& h
     Pending& pending = it->second;
     RequestAccepted accepted;
     if (const SessionTable::Reply* last = m_sessions.replyTo(pending.session, pending.entries.back().serial))
-        term = m_committed.termAt(m_raft.log(), last->index).value_or(term);
+        term = termOfApplied(last->index, host);
     auto more = static_cast<std::uint32_t>(pending.entries.size());
     for (const ForwardedEntry& entry : pending.entries) {
         const bool isFirst = more == pending.entries.size();
@@ -355,6 +361,12 @@ void Replica::acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& h
         --more;
     }
     accept(it, std::move(accepted), host);
+}
+
+Term Replica::termOfApplied(Index index, ReplicaHost& host) const
+{
+    const std::optional<Term> term = m_committed.termAt(m_raft.log(), index);
+    return term ? *term : host.termOfDiscarded(index);
 }
 
 // ---------------------------------------------------------------- reads that the leader has confirmed

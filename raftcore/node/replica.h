@@ -84,6 +84,7 @@ public:
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
+    void setSnapshotCheck(Raft::SnapshotCheck check) { m_raft.setSnapshotCheck(std::move(check)); }
     void allowReminders(bool areAllowed) { m_allowsReminders = areAllowed; } // whether the leader's release reads them
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void end(OldBehavior behavior)
@@ -179,6 +180,7 @@ private:
     void answerFromTable(PendingMap::iterator it, SessionTable::Standing standing, Term term, ReplicaHost& host);
     bool acceptIfDone(PendingMap::iterator it, ReplicaHost& host);
     void acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& host);
+    Term termOfApplied(Index index, ReplicaHost& host) const;
 
     std::optional<Why> reasonToRefuse(const ClientRequest& request) const;
     std::optional<Why> reasonToRefuse(const AppendRequest& append, const ClientRequest& request) const;
@@ -239,6 +241,7 @@ private:
 
     // ranges.cpp
     Index readableIndex() const { return std::max(m_applied, m_raft.log().baseIndex()); }
+    void endPage(Pending& pending) const;
     void answerRange(PendingMap::iterator it, ReplicaHost& host);
     RequestAccepted pieceOfRange(const RangeRequest& range) const;
     Index firstToFetch(PendingMap::iterator it);

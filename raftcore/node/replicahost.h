@@ -29,6 +29,13 @@ public:
     // The node cannot go on, and must not be called again once this input is over.
     virtual void failed(const std::string& error) = 0;
     virtual void answer(const std::string& client, std::uint64_t serial, const Answer& answer) = 0;
+    // Accepts a range that ends at `last`. A host may keep `read`, and call it later on any thread.
+    virtual void answerRange(const std::string& client, std::uint64_t serial, Index /*last*/, std::function<Answer()> read)
+    {
+        answer(client, serial, read());
+    }
+    // The term of a committed entry that the replica no longer has, or 0 if that is not known.
+    virtual Term termOfDiscarded(Index /*index*/) { return {}; }
     // Calls `make` and returns its snapshot. A host may instead return null, call `make` on any thread, and pass the
     // snapshot to Replica::snapshotMade().
     virtual SnapshotPtr makeSnapshot(std::function<SnapshotPtr()> make) { return make(); }

@@ -45,7 +45,8 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
     CommittedLog former = m_committed;
     SessionTable formerSessions = m_sessions;
     if (!m_committed.restore(restored.snapshot) || !restoreState(snapshot.data, *m_machine, m_sessions))
-        return host.failed(which + " holds no state that this state machine can read");
+        return host.failed(which + " holds no state that this state machine can read"
+                           + (isEmbedded() ? "; give this node its cluster's option stateMachine, and if it has run without that, a new file and lostFile" : ""));
     if (stateHash() != snapshot.stateHash)
         return host.failed(which + " made another state than the one that it was taken of");
     if (!restored.from.isEmpty())

@@ -25,6 +25,8 @@ struct AppendRequest { // a batch: appended whole or not at all
 struct RangeRequest { // committed entries, both ends included
     Index from, to;
     bool stopsAtEnd = false; // If the log ends before `to`, the answer does too.
+    // The answer ends before the value with which its values would exceed this size, unless that is its first.
+    std::uint64_t maxBytes = UINT64_MAX;
     friend bool operator==(const RangeRequest&, const RangeRequest&) = default;
 };
 struct ReadRequest { // what the state machine says to `query`, changing nothing (dissertation §6.4)

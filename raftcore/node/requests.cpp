@@ -243,6 +243,8 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             continue;
         Pending& pending = it->second;
         const auto* range = std::get_if<RangeRequest>(&pending.request.body);
+        if (range != nullptr)
+            endPage(pending);
         if (pending.origin && (!leads || m_raft.currentTerm() != pending.origin->term)) {
             refuse(it, why::NotLeader{leader.value_or(NodeId())}, host);
         } else if (range != nullptr && (range->to <= readableIndex() || (leads && m_options.refusesUnconfirmed))) {
@@ -428,7 +430,7 @@ void Replica::accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaH
     if (const auto* range = std::get_if<RangeRequest>(&pending.request.body); range != nullptr && !m_options.refusesUnconfirmed) {
         result.numbers = {range->from.value()};
     } else if (isEmbedded() && !pending.session.isZero()) { // An earlier leader may have appended the batch.
-        if (const Term term = m_committed.termAt(m_raft.log(), result.lastIndex).value_or(result.term); term != pending.origin->term)
+        if (const Term term = termOfApplied(result.lastIndex, host); term != pending.origin->term)
             result.numbers = {term.value()};
     }
     if (wire::encodedResultSize(accepted.result) <= m_options.maxResultBytes)

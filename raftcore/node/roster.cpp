@@ -95,9 +95,11 @@ Error otherFounders(const QString& problem)
 
 } // namespace
 
-std::string Roster::firstNotes(const std::vector<NodeId>& founders, const std::string& identity)
+std::string Roster::firstNotes(const std::vector<NodeId>& founders, const std::string& identity,
+                               std::optional<bool> hasOwnMachine)
 {
     Roster roster;
+    roster.m_hasOwnMachine = hasOwnMachine;
     roster.m_founders = founders;
     roster.m_identity = identity;
     return roster.notes();
@@ -115,6 +117,9 @@ std::string Roster::notes() const
         + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
         + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes()
         + m_history.notes() + (m_logNote.empty() ? "" : "\nlog " + m_logNote)
+        + (!m_hasOwnMachine       ? ""
+               : *m_hasOwnMachine ? "\nmachine own"
+                                  : "\nmachine store")
         + (m_forcedAtStart ? std::string(forcedNote) + wire::toString(wire::History{{}, *m_forcedAtStart, {}})
                            : "");
 }
@@ -136,6 +141,8 @@ void Roster::readNotes(const std::string& notes)
             m_identity = rest;
         if (kind == "log")
             m_logNote = rest;
+        if (kind == "machine")
+            m_hasOwnMachine = rest == "own";
         if (const auto forced = kind == "forced" ? wire::historyFromString(rest) : std::nullopt)
             m_forcedAtStart = forced->last;
         m_marks.readNote(kind, rest);
@@ -207,6 +214,18 @@ std::string Roster::logNoteIn(const std::string& notes)
     Roster roster;
     roster.readNotes(notes);
     return roster.m_logNote;
+}
+
+std::optional<bool> Roster::hasOwnMachineIn(const std::string& notes)
+{
+    Roster roster;
+    roster.readNotes(notes);
+    return roster.m_hasOwnMachine;
+}
+
+void Roster::fixMachine(bool isOwn)
+{
+    m_hasChanged = std::exchange(m_hasOwnMachine, isOwn) != isOwn || m_hasChanged;
 }
 
 void Roster::setLogNote(const std::string& note)

@@ -31,7 +31,8 @@ public:
     };
 
     // The notes for a new file. A node that joins has no founders.
-    static std::string firstNotes(const std::vector<NodeId>& founders, const std::string& identity = {});
+    static std::string firstNotes(const std::vector<NodeId>& founders, const std::string& identity = {},
+                                  std::optional<bool> hasOwnMachine = {});
     static std::string notesForBackup(const std::string& notes); // without forcedAtStart()
     // Fails if `founders` are not those of the file.
     static Result<Roster> open(const std::string& notes, const Restored& restored,
@@ -85,6 +86,9 @@ public:
 
     static std::string logNoteIn(const std::string& notes); // see CommittedLog::note()
     void setLogNote(const std::string& note);
+    static std::optional<bool> hasOwnMachineIn(
+        const std::string& notes); // once that is fixed; see MachineChoice
+    void fixMachine(bool isOwn);
 
     std::string notes() const;
     bool takeChange(); // whether the notes must be stored before the next write; marks can wait
@@ -101,6 +105,7 @@ private:
     bool m_isUpgraded = false; // the file was made without notes
     std::string m_identity;
     std::string m_logNote;
+    std::optional<bool> m_hasOwnMachine;
     std::map<NodeId, wire::DiskRecord> m_disks;
     Marks m_marks;
     LogHistory m_history;

@@ -12,11 +12,17 @@ namespace raft {
 class Subscriptions {
 public:
     using Receiver = std::function<void(const Answer&)>;
+    // The bytesOf() of the batches that a subscriber has not begun to work on. Call deliver() when it has fallen.
+    using Backlog = std::function<std::size_t()>;
 
-    void add(std::uint64_t id, Index from, Receiver receiver);
+    static constexpr std::size_t batchBytes = 256U << 10U; // of its values, so that no callback takes long
+    static constexpr std::size_t farBehindBytes = 1U << 20U;
+    static std::size_t bytesOf(const RequestAccepted& batch); // about what it takes in memory
+
+    void add(std::uint64_t id, Index from, Receiver receiver, Backlog backlog);
     void end(std::uint64_t id, const Why& reason);
     void endAll(const Why& reason);
-    // Delivers one batch to each subscriber. True if one of them is still behind.
+    // Delivers a few batches to each subscriber. True if one of them can take more.
     // `restoredAs` is the identity of a cluster that a restore has made, and otherwise empty.
     bool deliver(const CommittedLog& committed, const Log& log, Index applied, std::string_view restoredAs);
 
@@ -24,8 +30,14 @@ private:
     struct Subscriber {
         Index next;
         Receiver receiver;
+        Backlog backlog;                        // null: it never has one
         std::optional<Index> compactedBefore{}; // It has asked for all that was left up to here.
     };
+
+    static bool hasRoom(const Subscriber& subscriber, const Log& log);
+    static std::optional<RequestAccepted> nextBatch(Subscriber& subscriber, const CommittedLog& committed,
+                                                    const Log& log, Index applied);
+
     std::map<std::uint64_t, Subscriber> m_subscribers;
 };
 

@@ -35,8 +35,9 @@ Error withAdvice(Error error)
 
 } // namespace
 
-UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, TakeRequests takeRequests, Answered answered)
-    : m_takeRequests(std::move(takeRequests)), m_answered(std::move(answered)),
+UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, TakeRequests takeRequests, Answered answered,
+                 RangeAnswered rangeAnswered)
+    : m_takeRequests(std::move(takeRequests)), m_answered(std::move(answered)), m_rangeAnswered(std::move(rangeAnswered)),
       m_node(std::move(options),
              {std::move(client), randomId(QRandomGenerator::system()->generate64()), QRandomGenerator::system()->generate64(),
               "leader " + randomId(QRandomGenerator::system()->generate64())},

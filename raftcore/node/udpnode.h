@@ -17,8 +17,10 @@ class UdpNode final : public QObject, private NodeIo {
 public:
     using TakeRequests = std::function<std::vector<ClientRequest>()>;
     using Answered = std::function<void(std::uint64_t serial, const Answer&)>;
+    using RangeAnswered = std::function<void(std::uint64_t serial, std::function<Answer()> read)>;
 
-    UdpNode(NodeOptions options, std::string client, SharedStatus& status, TakeRequests takeRequests, Answered answered);
+    UdpNode(NodeOptions options, std::string client, SharedStatus& status, TakeRequests takeRequests, Answered answered,
+            RangeAnswered rangeAnswered);
     ~UdpNode() override; // answers what is still asked
 
     // Opens socket and disk and starts the node; `ready` hears of it from the event loop.
@@ -38,6 +40,7 @@ private:
     void writeNotes(const std::string& notes) override;
     void makeSnapshot(std::function<SnapshotPtr()> make) override;
     void answer(std::uint64_t serial, const Answer& answer) override { m_answered(serial, answer); }
+    void answerRange(std::uint64_t serial, std::function<Answer()> read) override { m_rangeAnswered(serial, std::move(read)); }
 
     std::unique_ptr<storage::Disk> makeDisk() const;
     void keepAlive(int descriptor);
@@ -45,6 +48,7 @@ private:
     const std::chrono::steady_clock::time_point m_epoch = std::chrono::steady_clock::now();
     TakeRequests m_takeRequests;
     Answered m_answered;
+    RangeAnswered m_rangeAnswered;
     EmbeddedNode m_node;
     std::unique_ptr<storage::Disk> m_disk;
     UdpPort m_port;

@@ -55,6 +55,8 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         disks.declines = in.flagOrFalse(BodyKey::Declines);
         disks.keepsEntries = in.flagOrFalse(BodyKey::Keeps);
         disks.takesReminders = in.flagOrFalse(BodyKey::Reminders);
+        if (in.has(BodyKey::Own))
+            disks.machine = {in.flagOrFalse(BodyKey::Own), in.flagOrFalse(BodyKey::Fixed)};
         if (in.has(BodyKey::ProvesAfter))
             disks.provesAfter = Term(in.number(BodyKey::ProvesAfter));
         if (auto past = in.has(BodyKey::Past) ? termStartsFromString(in.text(BodyKey::Past)) : disks.past)

@@ -231,6 +231,10 @@ public:
             flag(R"(,"keeps":)", true);
         if (m.takesReminders)
             flag(R"(,"reminders":)", true);
+        if (m.machine)
+            flag(R"(,"own":)", m.machine->isOwn);
+        if (m.machine && m.machine->isFixed)
+            flag(R"(,"fixed":)", true);
         if (m.declines)
             flag(R"(,"declines":)", true);
         if (m.provesAfter)

@@ -92,6 +92,13 @@ struct Verdict {
     friend bool operator==(const Verdict&, const Verdict&) = default;
 };
 
+// What a node does with an entry that is no key-value command; see MachineChoice.
+struct Machine {
+    bool isOwn = false;   // It has NodeOptions::stateMachine, and so keeps no such entry.
+    bool isFixed = false; // Its cluster has made the same choice, for good.
+    friend bool operator==(const Machine&, const Machine&) = default;
+};
+
 // What the sender knows about the members. Two nodes exchange this before they take each other's Raft messages.
 struct Disks {
     static constexpr std::size_t maxRecords = 8;
@@ -111,6 +118,7 @@ struct Disks {
     std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
     bool keepsEntries = false;     // the sender knows kept entries, trims and plain logs
     bool takesReminders = false;   // the sender reads `awaited` in its followers' replies
+    std::optional<Machine> machine{};
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 

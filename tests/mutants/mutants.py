@@ -255,6 +255,13 @@ MUTANTS = [
     ("no message names the option for new addresses", N + "peers.cpp", "m_node.log.ownAddressDiffers(now, known, own);", "(void)0;"),
     ("the only copy is told to move its files away", N + "operatorlog.cpp",
      "    return sentences.join(u' ').toStdString();", "    return (sentences.front() + sentences.back()).toStdString();"),
+    ("a member compacts notes before the choice of a machine is fixed", N + "machinechoice.cpp",
+     "    if (m_own.isFixed || !matters())\n", "    if (true)\n"),
+    ("a file takes any state machine", N + "machinechoice.cpp", "Roster::hasOwnMachineIn(notes) == !isOwn ||", "notes == \"?\" ||"),
+    ("the first member fixes the choice of a machine", N + "machinechoice.cpp", "(matters() && hasMajority())", "matters()"),
+    ("a snapshot without the kept entries is accepted", N + "machinechoice.cpp", "    if (costsEntries) {", "    if (costsEntries && false) {"),
+    ("the window ignores a growing queue", N + "sendwindow.cpp", "    if (isFull) {", "    if (isFull && false) {"),
+    ("the window ignores losses", N + "sendwindow.cpp", "    const bool isQueueFull =", "    if (round > 0)\n        return;\n    const bool isQueueFull ="),
 ]
 
 CONSENSUS = ["elections", "electionrestriction", "replication", "commitment", "persistence", "durability", "datagrams", "figures",
@@ -295,6 +302,10 @@ def class_in(file):
 def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
+    own_test = {"machinechoice": "mixedoptions_test", "sendwindow": "catchingup_test"}.get(stem)
+    if own_test:
+        yield own_test, own_test, [], 300
+        return
     if path.startswith(N) and stem != "sessiontable":
         yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
         yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600

@@ -42,6 +42,8 @@ Text rejection(std::string_view detail)
         Wording{
             "the client has acknowledged the answer to serial ",
             RAFT_TRANSLATE_NOOP("ui::text", "the client has already acknowledged the reply to request %1")},
+        Wording{"the session no longer keeps the reply to serial ",
+                RAFT_TRANSLATE_NOOP("ui::text", "the session no longer keeps the reply to request %1")},
     };
     for (const auto& [recorded, shown] : wordings) {
         if (recorded.ends_with(' ') && detail.starts_with(recorded))

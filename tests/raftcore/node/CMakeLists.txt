@@ -12,6 +12,7 @@ raftarium_test(embedded_disks_test SOURCES embedded_disks_test.cpp LINK raftcore
 raftarium_test(embedded_load_test SOURCES embedded_load_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 raftarium_test(fragments_test SOURCES fragments_test.cpp LINK raftcore_node)
 raftarium_test(loghistory_test SOURCES loghistory_test.cpp LINK raftcore_node)
+raftarium_test(readers_test SOURCES readers_test.cpp LINK raftcore_node raftcore_check)
 raftarium_test(restore_test SOURCES restore_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 add_subdirectory(simulation)
 

@@ -4,7 +4,9 @@ raftarium_library(test_support_simulation
     logclient.cpp operator.cpp plainlist.cpp process.cpp restoreslips.cpp slips.cpp world.cpp
   LINK raftcore_node raftcore_check)
 raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)
-raftarium_test(replicatedlog_test SOURCES replicatedlog_test.cpp LINK test_support_simulation)
+foreach(name replicatedlog mixedoptions catchingup)
+  raftarium_test(${name}_test SOURCES ${name}_test.cpp LINK test_support_simulation TIMEOUT 300)
+endforeach()
 foreach(seeds 1-5000 5001-10000)
   add_test(NAME simulation_${seeds} COMMAND simulation_test noSlipLosesAWriteOrStopsTheMajority)
   set_tests_properties(simulation_${seeds} PROPERTIES LABELS "long;simulation" TIMEOUT 3600

@@ -16,8 +16,11 @@ void Operator::makeFounderOfRestore(Host& host, const File& source)
     host.options.restoredFile = host.wasAdded = false;
     host.release = Release::Current;
     constexpr Duration sinceEpoch = std::chrono::years(57);
-    const auto cluster = makeNewCluster(source.restored.snapshot, source.restored.log, source.notes,
-                                        host.options, m_dice.next(), sinceEpoch + m_world.now());
+    NodeOptions options = host.options;
+    if (m_world.hasOwnMachine)
+        options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
+    const auto cluster = makeNewCluster(source.restored.snapshot, source.restored.log, source.notes, options,
+                                        m_dice.next(), sinceEpoch + m_world.now());
     require(static_cast<bool>(cluster), "a file cannot be restored");
     host.file = {cluster->restored, randomId(m_dice.next()), cluster->notes};
 }

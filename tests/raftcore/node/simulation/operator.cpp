@@ -42,6 +42,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"blocked-leader", &Operator::blockLeader, true},
             {"slow-step", &Operator::slowStep, true},
             {"wrong-option", &Operator::giveWrongOption},
+            {"other-log", &Operator::giveOtherLog},
             {"wrong-founders", &Operator::giveWrongFounders},
             {"reused-id", &Operator::reuseId},
             {"replacement", &Operator::replaceMember},

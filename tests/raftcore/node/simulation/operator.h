@@ -158,6 +158,7 @@ private:
     bool slowRequests();
     bool hangDisk();
     bool giveWrongOption();
+    bool giveOtherLog();
     bool giveWrongFounders();
     bool reuseId();
     bool replaceMember();

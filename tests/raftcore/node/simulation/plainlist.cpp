@@ -54,10 +54,10 @@ void PlainList::appended(const AppendRequest& append, Index known, const Answer&
             m_withoutValue.push_back({*append.prevLogIndex, index});
         if (!std::ranges::equal(accepted->entries, append.entries, {}, &Entry::data))
             return m_fail("an append is answered with other entries");
-        // The term of a repeated batch is gone with its entries.
-        const bool isTermSure = append.session.isZero() || (m_keeps != Keeps::Nothing && index >= m_trimmed);
+        // A node may no longer know the term of a repeated batch, but it must not name a wrong one.
+        const bool mayBeGone = !append.session.isZero() && (m_keeps == Keeps::Nothing || index < m_trimmed);
         for (const EntryPtr& entry : accepted->entries)
-            see(index = index.next(), *entry, isTermSure);
+            see(index = index.next(), *entry, !mayBeGone || !entry->term.isZero());
     } else if (const auto* moved = std::get_if<why::LogMoved>(&std::get<RequestRejected>(answer).reason)) {
         seeEnd("log-moved", moved->lastIndex, known);
         if (append.prevLogIndex >= m_trimmed && append.prevLogIndex <= moved->lastIndex)

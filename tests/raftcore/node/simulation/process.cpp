@@ -76,7 +76,7 @@ NodeOptions Process::optionsOf(const Host& host)
         if (snapshot != nullptr && snapshot->what == SnapshotNoted::What::Installed)
             ++m_host.installedSnapshots;
     };
-    if (m_world.hasOwnMachine)
+    if (m_world.hasOwnMachine != host.hasOtherMachine)
         options.stateMachine = [this] { return makeStore(); };
     return options;
 }
@@ -267,6 +267,12 @@ void Process::answer(std::uint64_t serial, const Answer& answer)
         deliver();
     else
         at(ownTime(), deliver);
+}
+
+// The node goes on before the entries are read.
+void Process::answerRange(std::uint64_t serial, std::function<Answer()> read)
+{
+    at(ownTime() + 1ms, [this, serial, read = std::move(read)] { answer(serial, read()); });
 }
 
 } // namespace raft::simulation

@@ -32,6 +32,7 @@ private:
     void writeNotes(const std::string& notes) override;
     void makeSnapshot(std::function<SnapshotPtr()> make) override;
     void answer(std::uint64_t serial, const Answer& answer) override;
+    void answerRange(std::uint64_t serial, std::function<Answer()> read) override;
     std::unique_ptr<StateMachine> makeStore() override;
 
     NodeOptions optionsOf(const Host& host);

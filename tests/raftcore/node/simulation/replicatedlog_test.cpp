@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The contract of docs/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
 #include "raftcore/node/newcluster.h"
-#include "tests/raftcore/node/simulation/clients.h"
-#include "tests/raftcore/node/simulation/process.h"
-
-#include <QTest>
+#include "tests/raftcore/node/simulation/threelogs.h"
 
 #include <numeric>
 
@@ -13,96 +10,18 @@ using namespace raft::simulation;
 
 namespace {
 
-QString codeIn(const Answer& answer)
-{
-    const auto* rejected = std::get_if<RequestRejected>(&answer);
-    const bool isUnknown = rejected != nullptr && rejected->kind != RequestRejected::Class::Refused;
-    return QString::fromStdString(outcomeOf(answer) + (isUnknown ? "?" : ""));
-}
-
-// The values with commas between them, or the code of the rejection.
-QString valuesIn(const Answer& answer)
-{
-    const auto* accepted = std::get_if<RequestAccepted>(&answer);
-    if (accepted == nullptr)
-        return codeIn(answer);
-    QStringList values;
-    for (const EntryPtr& entry : accepted->entries) {
-        if (entry->type == EntryType::Command && !isAdminEntry(*entry))
-            values << QString::fromStdString(entry->data);
-    }
-    return values.join(',');
-}
-
-// Three nodes, of which the first leads.
-struct ThreeLogs : World {
-    explicit ThreeLogs(const std::function<void(NodeOptions&)>& adjust = [](NodeOptions&) { }) : World(1)
-    {
-        applied = [](const Host&, Index, const Entry&, std::uint64_t) { };
-        Addresses members;
-        for (quint16 k = 1; k <= 3; ++k)
-            members[NodeId::numbered(k)] = {QHostAddress::LocalHost, static_cast<quint16>(7'000 + k)};
-        for (const auto& [id, address] : members) {
-            NodeOptions options{.id = id, .members = members, .keptEntries = 0};
-            adjust(options);
-            start(addHost(options, Release::Current, 0));
-        }
-        run(1s);
-        lead(0);
-    }
-
-    QString order(std::size_t at, const AdminOrder& what)
-    {
-        const auto code = std::make_shared<QString>();
-        administer(hosts[at], what, [code](const Answer& answer) { *code = codeIn(answer); });
-        run(1s);
-        return *code;
-    }
-    void lead(std::size_t at) { QCOMPARE(order(at, client::TransferLeader{hosts[at].id()}), "ok"); }
-    Index append(std::vector<std::string> values, std::size_t at = 0)
-    {
-        return std::get<RequestAccepted>(await(hosts[at], AppendRequest{std::move(values), {}, {}}))
-            .lastIndex;
-    }
-    Index openSession() { return std::get<RequestAccepted>(await(hosts[0], RegisterRequest{})).lastIndex; }
-    QString ask(std::size_t at, const AppendRequest& request) { return codeIn(await(hosts[at], request)); }
-    QString read(std::size_t at, Index from = {})
-    {
-        return valuesIn(await(
-            hosts[at],
-            RangeRequest{from.isZero() ? hosts[at].status().firstIndex : from, Index(UINT64_MAX), true}));
-    }
-    QString subscribe(std::size_t at, Index from)
-    {
-        const auto got = std::make_shared<QStringList>();
-        hosts[at].process->input([id = dice.next(), from, got](EmbeddedNode& node) {
-            node.subscribe(id, from, [got](const Answer& answer) { *got << valuesIn(answer); });
-        });
-        run(200ms);
-        got->removeAll("");
-        return got->join(',');
-    }
-    void compact()
-    {
-        run(200ms);
-        for (const Host& host : hosts) {
-            if (host.process)
-                host.process->input([](EmbeddedNode& node) { node.takeSnapshot(); });
-        }
-        run(1s);
-    }
-    void restart(std::size_t at)
-    {
-        kill(hosts[at]);
-        start(hosts[at]);
-    }
-    const std::string& snapshot(std::size_t at) const { return hosts[at].file->restored.snapshot->data; }
-};
-
 // With the store as a state machine of the user's, a node compacts as release 0.7.0 did.
 void keepNothing(NodeOptions& options)
 {
     options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
+}
+
+// The node then greets as such a release does, and its file notes no choice of a machine.
+void makeOld(ThreeLogs& logs, std::size_t at)
+{
+    logs.hosts[at].release = Release::WithoutHistories;
+    logs.restart(at);
+    logs.run(1s);
 }
 
 } // namespace
@@ -273,6 +192,9 @@ private Q_SLOTS:
         logs.append({"set x 1", "a", "set x 2", "b", "set x 3"});
         logs.compact();
         logs.hosts[1].side = 0;
+        logs.hold = [](const Host&, const Host&, std::string_view datagram) {
+            return datagram.find("fragment") != std::string::npos ? 500ms : 0ms;
+        };
         QVERIFY(logs.read(1).endsWith("x,last,a,b"));
         QVERIFY(logs.hosts[1].status().appliedIndex < logs.hosts[0].status().appliedIndex);
     }
@@ -349,9 +271,12 @@ private Q_SLOTS:
             keepNothing(options);
             options.keptEntries = 2;
         });
+        for (std::size_t at = 0; at < 3; ++at)
+            makeOld(logs, at);
         logs.append({"discarded", "a", "b"});
         logs.compact();
         logs.append({"c"});
+        logs.hosts[1].release = Release::Current;
         logs.hosts[1].options.stateMachine = nullptr;
         logs.hosts[1].options.keptEntries = 0;
         for (int round = 0; round < 3; ++round) {
@@ -369,6 +294,8 @@ private Q_SLOTS:
             if (options.id != NodeId("S3"))
                 keepNothing(options);
         });
+        makeOld(logs, 1);
+        makeOld(logs, 0);
         logs.append({"in its snapshot"});
         logs.compact();
         const Index last = logs.append({"in its log"});
@@ -381,6 +308,7 @@ private Q_SLOTS:
         logs.run(1s);
         QVERIFY(logs.hosts[2].log.find("none of the entries " + std::to_string(last.value() + 1))
                 != std::string::npos);
+        QVERIFY(hasLogged(logs.hosts[2], "runs release 0.7.0 or earlier"));
         logs.append({"later"});
         for (int round = 0; round < 2; ++round, logs.compact()) {
             logs.restart(2);
@@ -388,6 +316,126 @@ private Q_SLOTS:
                      "in its snapshot,in its log");
             QCOMPARE(logs.read(2, Index(1)), "bad-request"); // A reader must not pass over the loss.
             QCOMPARE(logs.read(2), "later");
+        }
+    }
+
+    void aNewMemberKnowsThatItsPeersTrim()
+    {
+        ThreeLogs logs;
+        const Index last = logs.append({"note"});
+        const Host& joiner =
+            logs.startJoiner(); // All three refuse its greeting, and one never sends another.
+        logs.run(500ms);
+        logs.kill(logs.hosts[1]);
+        QCOMPARE(logs.order(0, client::AddMember{joiner.id(), joiner.address()}), "ok");
+        QCOMPARE(logs.order(3, Trim{last}), "ok");
+    }
+
+    void aRetryNamesItsTermAfterItsEntriesAreGone_data()
+    {
+        QTest::addColumn<QString>("value");
+        QTest::newRow("trimmed") << "note";
+        QTest::newRow("compacted") << "set x 1";
+    }
+    void aRetryNamesItsTermAfterItsEntriesAreGone()
+    {
+        QFETCH(const QString, value);
+        ThreeLogs logs;
+        const AppendRequest batch{{value.toStdString()}, {}, {}, logs.openSession(), 0, 1};
+        const auto first = std::get<RequestAccepted>(logs.await(logs.hosts[0], batch));
+        for (std::size_t round = 1; round <= 6; ++round)
+            logs.lead(round % 3);
+        QCOMPARE(logs.order(0, Trim{logs.append({"later"})}), "ok");
+        logs.compact();
+        const Host& joiner = logs.startJoiner();
+        QCOMPARE(logs.order(0, client::AddMember{joiner.id(), joiner.address()}), "ok");
+        logs.restart(2);
+        for (const std::size_t leader : {1U, 3U}) {
+            logs.run(2s);
+            logs.lead(leader);
+            for (Host& host : logs.hosts) {
+                const auto again = std::get<RequestAccepted>(logs.await(host, batch));
+                QCOMPARE(again.lastIndex, first.lastIndex);
+                QCOMPARE(again.entries.at(0)->term.value(), first.entries.at(0)->term.value());
+            }
+        }
+    }
+
+    void aRetryWhoseReplyIsGoneDoesNotBlameItsClient()
+    {
+        ThreeLogs logs;
+        const AppendRequest first{{"a"}, {}, {}, logs.openSession(), 0, 1};
+        QCOMPARE(logs.ask(0, first), "ok");
+        QCOMPARE(
+            logs.ask(0, {std::vector<std::string>(SessionTable::window, "b"), {}, {}, first.session, 0, 2}),
+            "ok");
+        for (Host& host : logs.hosts) {
+            const Answer answer = logs.await(host, first);
+            QCOMPARE(codeIn(answer), "bad-request?");
+            QCOMPARE(std::get<why::BadRequest>(std::get<RequestRejected>(answer).reason).detail,
+                     "the session no longer keeps the reply to serial 1");
+        }
+    }
+
+    void aStoreSaysOnceThatItHoldsNotesAndCommands_data()
+    {
+        QTest::addColumn<bool>("isPlainLog");
+        QTest::addColumn<QString>("first");
+        QTest::addColumn<QString>("second");
+        QTest::addColumn<int>("lines");
+        QTest::newRow("a note first") << false << "call Ann" << "get milk" << 1;
+        QTest::newRow("a command first") << false << "get milk" << "call Ann" << 1;
+        QTest::newRow("only notes") << false << "call Ann" << "buy milk" << 0;
+        QTest::newRow("only commands") << false << "set x 1" << "get milk" << 0;
+        QTest::newRow("a plain log") << true << "call Ann" << "get milk" << 0;
+    }
+    void aStoreSaysOnceThatItHoldsNotesAndCommands()
+    {
+        QFETCH(const bool, isPlainLog);
+        QFETCH(const QString, first);
+        QFETCH(const QString, second);
+        ThreeLogs logs([=](NodeOptions& options) { options.plainLog = isPlainLog; });
+        logs.append({first.toStdString()});
+        logs.await(logs.hosts[1], ReadRequest{"get x", ReadMode::Log});
+        logs.compact();
+        QVERIFY(!hasLogged(logs.hosts[1], "plainLog"));
+        for (int round = 0; round < 3; ++round, logs.run(70s))
+            logs.append({second.toStdString()});
+        QTEST(static_cast<int>(QString::fromStdString(logs.hosts[1].log).count("plainLog")), "lines");
+    }
+
+    // S2 lags behind in some rounds, so that it fetches a part of the page from the leader.
+    void pagesEndBeforeTheValueThatExceedsTheirSize()
+    {
+        ThreeLogs logs([](NodeOptions& options) { options.plainLog = true; });
+        logs.hold = [](const Host&, const Host& to, std::string_view datagram) {
+            return to.id() == NodeId("S2") && datagram.find("note") != std::string::npos
+                    && datagram.find("append_entries") != std::string::npos
+                ? 1s
+                : 0s;
+        };
+        QStringList notes;
+        for (int round = 0; round < 30; ++round) {
+            if (round % 10 == 5)
+                logs.compact();
+            for (std::size_t left = logs.dice.below(5); left > 0; --left) {
+                notes << "note" + QString::number(notes.size())
+                        + QString(static_cast<int>(logs.dice.below(300)), 'x');
+                logs.append({notes.last().toStdString()});
+            }
+            const auto maxBytes = static_cast<qsizetype>(logs.dice.below(1'500));
+            Host& host = logs.hosts[logs.dice.below(2)];
+            qsizetype read = 0;
+            for (Index next(1); read < notes.size();) {
+                qsizetype count = 1;
+                while (read + count < notes.size() && notes.mid(read, count + 1).join("").size() <= maxBytes)
+                    ++count;
+                const Answer page = logs.await(
+                    host, RangeRequest{next, Index(UINT64_MAX), true, static_cast<std::uint64_t>(maxBytes)});
+                QCOMPARE(valuesIn(page), notes.mid(read, count).join(','));
+                next = std::get<RequestAccepted>(page).lastIndex.next();
+                read += count;
+            }
         }
     }
 

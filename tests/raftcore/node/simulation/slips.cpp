@@ -189,6 +189,45 @@ bool Operator::giveWrongOption()
     return true;
 }
 
+// Each member may restart with a state machine that the cluster lacks, or the reverse. One may have lost its file too.
+// mixedoptions_test also mixes the founders' options, and those of restores.
+bool Operator::giveOtherLog()
+{
+    if (m_members.size() < 3 || !allAre(Release::Current))
+        return false;
+    const std::string keepsake = writeKeepsake();
+    const auto knowsChoice = [](const Host* host) {
+        return Roster::hasOwnMachineIn(host->file->notes).has_value();
+    };
+    await([&] { return std::ranges::all_of(m_members, knowsChoice); },
+          "a file does not note the cluster's choice");
+    Host* const emptied = m_dice.oneIn(2) ? m_dice.pick(m_members) : nullptr;
+    for (Host* host : m_members) {
+        host->hasOtherMachine = (emptied == nullptr || host == emptied) && !m_dice.oneIn(3);
+        const bool isOwn = m_world.hasOwnMachine != host->hasOtherMachine;
+        host->options.plainLog = !isOwn && (m_common.plainLog || host->hasOtherMachine) && m_dice.oneIn(2);
+        if (host->hasOtherMachine)
+            note(host->id().toString() + (isOwn ? " starts with" : " starts without") + " a state machine.");
+        if (host == emptied)
+            giveNewFile(*host);
+        else
+            restart(*host);
+    }
+    storm(1s);
+    const auto isAsDue = [](const Host* host) {
+        return host->hasOtherMachine ? host->failure.value_or("").find("stateMachine") != std::string::npos
+                                     : !host->failure;
+    };
+    await([&] { return std::ranges::all_of(m_members, isAsDue); }, "not exactly the odd members stop");
+    for (Host* host : m_members) {
+        host->options.plainLog = m_common.plainLog;
+        if (std::exchange(host->hasOtherMachine, false))
+            restart(*host);
+    }
+    requireKeepsake(keepsake);
+    return true;
+}
+
 // A founder loses its file, and its new options leave out a founder, or name one more.
 bool Operator::giveWrongFounders()
 {

@@ -33,6 +33,7 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
     auto& link = std::get<wire::LinkDatagram>(decoded);
     if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
         disks->keepsEntries = disks->takesReminders = false;
+        disks->machine.reset();
         disks->provesAfter.reset();
         disks->past.clear();
         if (release < Release::WithoutProofs) {

@@ -66,6 +66,7 @@ struct Host {
     std::deque<std::string> unread{}; // lines of its log
     bool wasAdded = false;            // so the log has its address
     std::uint64_t installedSnapshots = 0;
+    bool hasOtherMachine = false; // than World::hasOwnMachine says
 
     const NodeId& id() const { return options.id; }
     const UdpAddress& address() const { return options.members.at(options.id); }
