@@ -16,6 +16,7 @@ raftarium_program(bench_logs SOURCES bench_logs.cpp LINK ui_logs Qt6::Test)
 raftarium_program(bench_charts SOURCES bench_charts.cpp LINK ui_charts test_support_trace)
 raftarium_program(bench_window SOURCES bench_window.cpp LINK app_window)
 raftarium_program(bench_embedded SOURCES bench_embedded.cpp LINK raftcore_node)
+raftarium_program(bench_largelog SOURCES bench_largelog.cpp LINK raftcore_node)
 raftarium_program(bench_failover SOURCES bench_failover.cpp LINK raftcore_node)
 raftarium_library(window_probe SOURCES window_probe.cpp LINK app_window) # window.py links it into each build
 

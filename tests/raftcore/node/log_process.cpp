@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 // One node of a log of numbered records, for logprocesses.py. Each line of its input is a command.
-// usage: log_process ID FILE ID=PORT… [join] [plain] [no-snapshots] [restore=FILE]
+// usage: log_process ID FILE ID=PORT… [join] [plain] [no-snapshots] [store] [large-batches] [restore=FILE]
+//        log_process link MICROSECONDS PORT…    prints the public ports of a DelayedLink, and runs it
 #include "raftcore/node/client.h"
+#include "raftcore/node/keyvaluemachine.h"
+#include "tests/raftcore/node/delayedlink.h"
 
 #include <QCoreApplication>
 
+#include <atomic>
 #include <cstring>
 #include <iostream>
 #include <thread>
@@ -55,9 +59,10 @@ Accepted<Record> insist(const std::function<std::future<Response<Record>>()>& as
 // A record's number is its serial, so another process can take over. Prints the last number of each accepted batch.
 void append(Node& node, Index session, std::uint32_t next, std::uint32_t last)
 {
+    const std::size_t batchSize = QCoreApplication::arguments().contains(u"large-batches") ? 1'000 : 100;
     while (next <= last) {
         AppendEntries<Record> batch{.entries = {}, .session = InSession{session, next, next}};
-        while (batch.entries.size() < 100 && next <= last)
+        while (batch.entries.size() < batchSize && next <= last)
             batch.entries.push_back(Record::numbered(next++));
         insist([&] { return node.send(batch); });
         std::cout << next - 1 << '\n';
@@ -69,7 +74,7 @@ std::string readAll(Node& node)
 {
     std::uint32_t count = 0;
     for (Index next = node.status().firstIndex;;) {
-        const auto page = insist([&] { return node.send(IndexRange::toEnd(next, 10'000)); });
+        const auto page = insist([&] { return node.send(IndexRange::toEnd(next, 10'000, 4U << 20U)); });
         if (page.lastIndex < next)
             return std::to_string(count);
         for (const auto& [index, term, record] : page.entries) {
@@ -78,6 +83,29 @@ std::string readAll(Node& node)
         }
         next = page.lastIndex.next();
     }
+}
+
+// How many records each subscriber has got whole and in order. Any other record, or its end, makes it stand still.
+std::deque<std::atomic<std::uint32_t>>& subscribers()
+{
+    static std::deque<std::atomic<std::uint32_t>> counts;
+    return counts;
+}
+
+void subscribe(Node& node)
+{
+    node.subscribe(
+        Index(1),
+        [&count = subscribers().emplace_back(0), isWhole = true](const Response<Record>& response) mutable {
+            const auto* batch = std::get_if<Accepted<Record>>(&response);
+            for (std::size_t k = 0; batch != nullptr && k < batch->entries.size(); ++k) {
+                const std::optional<Record>& record = batch->entries[k].value;
+                isWhole = isWhole
+                    && (!record
+                        || (record->number == count + 1 && record->body == Record::numbered(count + 1).body));
+                count += isWhole && record ? 1 : 0;
+            }
+        });
 }
 
 void catchUp(Node& node)
@@ -101,6 +129,10 @@ std::string carryOut(Node& node, const std::string& verb)
         return std::to_string(insist([&] { return node.send(OpenSession{}); }).lastIndex.value());
     if (verb == "read")
         return readAll(node);
+    if (verb == "term")
+        return node.status().isRunning ? std::to_string(node.status().term.value()) : "stopped";
+    if (verb == "slowest")
+        return std::to_string(std::ranges::min_element(subscribers())->load());
     if (verb == "backup") {
         const auto made = node.channel().backUp(QString::fromStdString(nextWord<std::string>()));
         return made ? "ok" : made.error().message;
@@ -109,6 +141,8 @@ std::string carryOut(Node& node, const std::string& verb)
         const Index session(nextWord<std::uint64_t>());
         const auto first = nextWord<std::uint32_t>();
         append(node, session, first, nextWord<std::uint32_t>());
+    } else if (verb == "subscribe") {
+        subscribe(node);
     } else if (verb == "catch-up") {
         catchUp(node);
     } else {
@@ -123,16 +157,34 @@ std::string carryOut(Node& node, const std::string& verb)
     return "ok";
 }
 
+void runLink(const QStringList& arguments)
+{
+    std::vector<quint16> ports;
+    for (const QString& port : arguments.mid(3))
+        ports.push_back(port.toUShort());
+    const raft::test::DelayedLink link(ports, std::chrono::microseconds(arguments.at(2).toInt()));
+    for (const quint16 port : ports)
+        std::cout << link.publicPort(port) << ' ';
+    std::cout << '\n' << std::flush;
+    nextWord<std::string>();
+}
+
 } // namespace
 
 int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
+    if (arguments.at(1) == u"link") {
+        runLink(arguments);
+        return 0;
+    }
     raft::NodeOptions options{
         .id = raft::NodeId(arguments.at(1).toStdString()), .members = {}, .file = arguments.at(2)};
     options.joins = arguments.contains(u"join");
     options.plainLog = arguments.contains(u"plain");
+    if (arguments.contains(u"store"))
+        options.stateMachine = [] { return std::make_unique<raft::KeyValueMachine>(); };
     if (arguments.contains(u"no-snapshots"))
         options.snapshotEntries = options.snapshotBytes = 0;
     for (const QString& setting : arguments.filter(u"=")) {

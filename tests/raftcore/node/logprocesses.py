@@ -17,16 +17,23 @@ class Processes(contextlib.ExitStack):
                 probe = stack.enter_context(socket.socket(type=socket.SOCK_DGRAM))
                 probe.bind(("127.0.0.1", 0))
                 self.ports[f"S{number}"] = probe.getsockname()[1]
+        self.public_ports = self.ports
+
+    def delay(self, microseconds):
+        """From now on, the nodes that are started reach each other only after this time."""
+        ports = self.launch("link", [self.program, "link", str(microseconds), *map(str, self.ports.values())])
+        self.public_ports = dict(zip(self.ports, ports.split()))
+        del self.running["link"]
 
     def start(self, name, members, *options):
-        addresses = [f"{member}={self.ports[member]}" for member in members]
+        addresses = [f"{member}={(self.ports if member == name else self.public_ports)[member]}" for member in members]
         self.launch(name, [self.program, name, f"{name}.db", *addresses, *self.options, *options])
 
     def launch(self, name, command):
         self.running[name] = self.enter_context(
             subprocess.Popen(command, cwd=self.place, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
         self.callback(self.running[name].kill)
-        self.reply(name)
+        return self.reply(name)
 
     def kill(self, name):
         """Returns its command, and the replies that were not read yet."""
@@ -52,6 +59,6 @@ class Processes(contextlib.ExitStack):
         while self.reply(name) != "ok":
             pass
 
-    def add(self, name, asked):
-        self.start(name, [*self.running, name], "join")
-        self.ask(asked, f"add {name} {self.ports[name]}")
+    def add(self, name, asked, *options):
+        self.start(name, [*self.running, name], "join", *options)
+        self.ask(asked, f"add {name} {self.public_ports[name]}")
