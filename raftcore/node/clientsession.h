@@ -41,6 +41,8 @@ public:
     std::future<Response<T>> append(Node node, std::vector<T> entries, std::uint64_t* serial = nullptr,
                                     std::optional<Index> prevLogIndex = {})
     {
+        // Batches must reach the node in the order of their serials, or the later ones could push this one out of the session.
+        const std::lock_guard lock(m_state->appending);
         const std::uint64_t first = m_state->number(entries.size());
         if (serial != nullptr)
             *serial = first;
@@ -76,7 +78,8 @@ private:
 
     struct State {
         Index id;
-        std::mutex mutex;
+        std::mutex appending;
+        std::mutex mutex; // for the rest
         std::uint64_t next = 1;
         std::uint64_t endedBelow = 1; // A batch below this one that is not open may have been accepted.
         struct Tries {

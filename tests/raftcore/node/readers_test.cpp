@@ -155,6 +155,25 @@ private Q_SLOTS:
         QCOMPARE(std::get<Page>(slow.get()).entries.at(0).value, "slow");
     }
 
+    void aSlowBatchIsNotPushedOutOfItsSession()
+    {
+        using Session = client::Session<std::string, Picky>;
+        const Node node = startAlone(true);
+        auto session = std::get<Session>(Session::open(node));
+        const auto append = [&](const std::vector<std::string>& batch) {
+            return std::async(std::launch::async, [&, batch] { return session.append(node, batch).get(); });
+        };
+        Picky::setOpen(false);
+        std::future<Reply> slow = append({"slow"}), many;
+        const auto opensGate = qScopeGuard([] { Picky::setOpen(true); });
+        QTRY_COMPARE_WITH_TIMEOUT(Picky::waiting.load(), 1, test::patienceMs);
+        many = append(std::vector<std::string>(1'100, "a"));
+        many.wait_for(200ms); // It would be done by then if it could overtake.
+        Picky::setOpen(true);
+        IS(test::codeOf(slow.get()), "ok");
+        IS(test::codeOf(many.get()), "ok");
+    }
+
     void aSubscriberThatKeepsUpGetsAllBeforeItsEnd()
     {
         for (int round = 0; round < 20; ++round) {
