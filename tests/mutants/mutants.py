@@ -213,7 +213,7 @@ MUTANTS = [
     ("a node keeps entries that a forced recovery gave up", N + "peersreceiving.cpp",
      "            return request->prevLogIndex + k;\n", "            break;\n"),
     ("a leader ignores a follower with more commits", N + "peersreceiving.cpp",
-     "limited ? *limited : datagram.body", "datagram.body"),
+     "changed ? *changed : datagram.body", "datagram.body"),
     ("fragments wait for a follower that has restarted", N + "peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
     ("a forced recovery begins no epoch", N + "embeddednode.cpp", "m_peers->beginEpoch(m_now);", "(void)0;"),
     ("logs that contradict each other are joined", N + "loghistory.cpp",
