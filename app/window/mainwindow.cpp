@@ -365,7 +365,7 @@ void MainWindow::restoreLayout()
 {
     onSettingsFailure(this, [this] {
         if (!m_hasReportedSettings) // Each later use of the settings tries again.
-            m_context.warn(reportUnsavedSettings());
+            reportUnsavedSettings();
     });
     QSettings settings;
     restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
@@ -392,16 +392,20 @@ void MainWindow::saveLayout()
     m_logs->save(settings);
     m_charts->save(settings);
     if (!storeSettings(settings))
-        m_context.warn(reportUnsavedSettings());
+        reportUnsavedSettings();
 }
 
-// The terminal gets the text once, because the status line may soon show something else.
-QString MainWindow::reportUnsavedSettings()
+// The first failure also gets a dialog, because the status line is cleared by the next key, run or quit.
+void MainWindow::reportUnsavedSettings()
 {
     const QString text = tr("Your settings cannot be saved in %1. The disk may be full, or the file may be protected.").arg(QDir::toNativeSeparators(QSettings().fileName()));
-    if (!std::exchange(m_hasReportedSettings, true))
-        complain(text);
-    return text;
+    m_context.warn(text);
+    if (std::exchange(m_hasReportedSettings, true))
+        return;
+    complain(text);
+    QMessageBox box(QMessageBox::Warning, QStringLiteral("Raftarium"), text, QMessageBox::Ok, this);
+    box.setTextFormat(Qt::PlainText);
+    box.exec();
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
@@ -422,13 +426,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         return;
     }
     m_lessons->presenter().leave();
-    const bool knewOfSettings = m_hasReportedSettings;
     saveLayout();
-    if (m_hasReportedSettings && !knewOfSettings) { // The status line goes with the window.
-        QMessageBox box(QMessageBox::Warning, QStringLiteral("Raftarium"), reportUnsavedSettings(), QMessageBox::Ok, this);
-        box.setTextFormat(Qt::PlainText);
-        box.exec();
-    }
     m_document.close(); // a recording that is not complete is told of while there is somebody to read it
     event->accept();
 }

@@ -81,7 +81,7 @@ private:
     void showRulesOff();
     QString kindOfRun() const; // for the title
     void saveLayout();
-    QString reportUnsavedSettings();
+    void reportUnsavedSettings();
 
     ui::ThemeManager& m_themes;
     ui::Session m_session;
