@@ -220,9 +220,9 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
         return why::BadMembers{newcomer + " was started as a founder" + advice + ", to join"};
     // A former member is greeted as soon as it starts, so it may have stopped for its options before this request.
     const bool isWaitOver = kinship || now - task.beganAt >= greetingPatience();
-    const std::optional<wire::Machine> own = m_peers.machineOf(m_replica.raft().id());
+    const wire::Machine own = m_peers.machine();
     if (const auto theirs = isWaitOver ? m_peers.machineOf(add->id) : std::nullopt;
-        theirs && own && own->isFixed && theirs->isOwn != own->isOwn)
+        theirs && own.isFixed && theirs->isOwn != own.isOwn)
         return why::BadMembers{newcomer + (theirs->isOwn ? " has" : " lacks")
                                + " the option stateMachine, unlike this cluster"};
     // An address that was mistyped must not hold up the other requests.

@@ -139,7 +139,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
                                 answer(m_randomness.client, serial, outcome);
                             });
     m_health.emplace(m_options, *m_replica, host, *m_peers, m_log);
-    m_choice.emplace(m_options, contents.notes, *m_replica, host, *m_peers, m_log);
+    m_choice.emplace(m_options, *m_replica, host, *m_peers, m_log);
     m_replica->setSnapshotCheck([this](const NodeId& sender, const SnapshotPtr& snapshot) {
         return m_choice->acceptsSnapshot(m_now, sender, snapshot);
     });

@@ -22,24 +22,21 @@ std::optional<std::string> MachineChoice::conflictWith(const NodeOptions& option
     return std::nullopt;
 }
 
-MachineChoice::MachineChoice(const NodeOptions& options, const std::string& notes, const Replica& replica,
-                             ReplicaHost& host, Peers& peers, OperatorLog& log)
+MachineChoice::MachineChoice(const NodeOptions& options, const Replica& replica, ReplicaHost& host,
+                             Peers& peers, OperatorLog& log)
     : m_options(options)
     , m_replica(replica)
     , m_host(host)
     , m_peers(peers)
     , m_log(log)
-    , m_own{options.stateMachine != nullptr, Roster::hasOwnMachineIn(notes).has_value()}
-{
-    m_peers.setMachine(Time(), m_own);
-}
+{ }
 
 // Whether members with the two choices would keep different things.
 bool MachineChoice::matters() const
 {
     const CommittedLog& log = m_replica.committed();
     return m_hasMetOtherState || log.keptBytes() > 0 || log.seen().otherValues
-        || (m_own.isOwn && log.seen().plainLogOrder);
+        || (own().isOwn && log.seen().plainLogOrder);
 }
 
 bool MachineChoice::isMajority(const std::function<bool(wire::Machine)>& matches) const
@@ -54,13 +51,13 @@ bool MachineChoice::isMajority(const std::function<bool(wire::Machine)>& matches
 
 bool MachineChoice::hasMajority() const
 {
-    return isMajority([this](wire::Machine machine) { return machine.isOwn == m_own.isOwn; });
+    return isMajority([this](wire::Machine machine) { return machine.isOwn == own().isOwn; });
 }
 
 std::optional<NodeId> MachineChoice::oddMember(Time now) const
 {
     return m_peers.findRunning(now,
-                               [this](auto machine) { return machine && machine->isOwn != m_own.isOwn; });
+                               [this](auto machine) { return machine && machine->isOwn != own().isOwn; });
 }
 
 bool MachineChoice::hearsEarlierRelease(Time now) const
@@ -72,32 +69,31 @@ void MachineChoice::review(Time now)
 {
     const CommittedLog& log = m_replica.committed();
     const bool isPlain = log.mode() == CommittedLog::Mode::Plain;
-    const wire::Machine same{m_own.isOwn, true}, other{!m_own.isOwn, true};
+    const wire::Machine same{own().isOwn, true}, other{!own().isOwn, true};
     const auto isOther = [other](auto machine) { return machine == other; };
     const bool hearsOther = m_peers.findRunning(now, isOther).has_value();
     // Both choices can be fixed if a voter has changed its options just before it would have stored its own.
-    const bool isOdd = m_own.isFixed ? hearsOther && isMajority(isOther)
-                                     : hearsOther || (m_own.isOwn && log.seen().agreedPlainLogOrder);
+    const bool isOdd = own().isFixed ? hearsOther && isMajority(isOther)
+                                     : hearsOther || (own().isOwn && log.seen().agreedPlainLogOrder);
     if (isOdd && !isPlain)
-        return m_host.failed(OperatorLog::oddMachine(m_own.isOwn, m_options.plainLog));
-    m_peers.preferOwnResults(m_own.isFixed || (oddMember(now) && hasMajority()));
-    if (m_own.isFixed)
+        return m_host.failed(OperatorLog::oddMachine(own().isOwn, m_options.plainLog));
+    m_peers.preferOwnResults(own().isFixed || (oddMember(now) && hasMajority()));
+    if (own().isFixed)
         return;
     if (isPlain || (matters() && hasMajority())
         || m_peers.findRunning(now, [same](auto machine) { return machine == same; })) {
-        m_own = same;
-        m_peers.setMachine(now, m_own);
+        m_peers.fixMachine(now);
     } else if (const std::optional<NodeId> member = matters() ? oddMember(now) : std::nullopt) {
-        m_log.machinesDiffer(now, *member, m_own.isOwn);
+        m_log.machinesDiffer(now, *member, own().isOwn);
     }
 }
 
 // Beside members of an earlier release, the choice may never become fixed. So only a sign of a conflict counts there.
 bool MachineChoice::allowsSnapshots(Time now) const
 {
-    if (m_own.isFixed || !matters())
+    if (own().isFixed || !matters())
         return true;
-    const bool mayBePlainLog = m_own.isOwn && m_replica.committed().seen().plainLogOrder;
+    const bool mayBePlainLog = own().isOwn && m_replica.committed().seen().plainLogOrder;
     return hearsEarlierRelease(now) && !oddMember(now) && !mayBePlainLog;
 }
 
@@ -111,18 +107,18 @@ bool MachineChoice::canRead(const Snapshot& snapshot) const
 
 bool MachineChoice::acceptsSnapshot(Time now, const NodeId& sender, const SnapshotPtr& snapshot)
 {
-    if (m_own.isOwn && isOfPlainLog(snapshot)) {
+    if (own().isOwn && isOfPlainLog(snapshot)) {
         m_host.failed(OperatorLog::oddMachine(true, false));
         return false;
     }
     const CommittedLog& log = m_replica.committed();
     const std::optional<wire::Machine> theirs = m_peers.machineOf(sender);
-    const bool isOdd = theirs && theirs->isOwn != m_own.isOwn;
+    const bool isOdd = theirs && theirs->isOwn != own().isOwn;
     // What a store lacks, a release before 0.8.0 has compacted. No member may have it, so refusing would stop this one
     // for good. A sender of 0.8.0 does not say whether it is a store.
     const bool isLossOld =
         log.mode() == CommittedLog::Mode::Store && (theirs || !m_peers.keepsEntries(sender));
-    const bool costsEntries = (isOdd && !m_own.isOwn && log.keptBytes() > 0)
+    const bool costsEntries = (isOdd && !own().isOwn && log.keptBytes() > 0)
         || (!isLossOld && log.wouldLoseBy(snapshot, m_replica.raft().log(), m_replica.appliedIndex()));
     if (costsEntries) {
         m_log.snapshotLacksEntries(now, sender);

@@ -20,8 +20,8 @@ public:
     static std::optional<std::string> conflictWith(const NodeOptions& options, const std::string& notes,
                                                    const SnapshotPtr& snapshot);
 
-    MachineChoice(const NodeOptions& options, const std::string& notes, const Replica& replica,
-                  ReplicaHost& host, Peers& peers, OperatorLog& log);
+    MachineChoice(const NodeOptions& options, const Replica& replica, ReplicaHost& host, Peers& peers,
+                  OperatorLog& log);
 
     void review(Time now); // after each input; it may fix the choice, or stop the node
     [[nodiscard]] bool allowsSnapshots(Time now) const;
@@ -33,6 +33,7 @@ public:
     [[nodiscard]] bool hearsEarlierRelease(Time now) const;
 
 private:
+    [[nodiscard]] wire::Machine own() const { return m_peers.machine(); }
     [[nodiscard]] bool matters() const;
     [[nodiscard]] bool isMajority(const std::function<bool(wire::Machine)>& matches) const;
     [[nodiscard]] bool canRead(const Snapshot& snapshot) const;
@@ -42,7 +43,6 @@ private:
     ReplicaHost& m_host;
     Peers& m_peers;
     OperatorLog& m_log;
-    wire::Machine m_own;
     bool m_hasMetOtherState = false; // in a snapshot that this node's state machine could not read
 };
 

@@ -163,7 +163,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
     disks.keepsEntries = disks.takesReminders = true;
-    disks.machine = m_machine;
+    disks.machine = machine();
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
         disks.past = m_roster.history().pastUpTo(*link.provesAfter);
@@ -415,12 +415,9 @@ bool Peers::declines(const NodeId& member) const
 
 // ---------------------------------------------------------------- for MachineChoice
 
-void Peers::setMachine(Time now, wire::Machine machine)
+void Peers::fixMachine(Time now)
 {
-    m_machine = machine;
-    if (!machine.isFixed)
-        return;
-    m_roster.fixMachine(machine.isOwn);
+    m_roster.fixMachine(machine().isOwn);
     storeChanges(now);
     m_disksDue = Time();
 }
@@ -428,7 +425,7 @@ void Peers::setMachine(Time now, wire::Machine machine)
 std::optional<wire::Machine> Peers::machineOf(const NodeId& node) const
 {
     if (node == m_node.options.id)
-        return m_machine;
+        return machine();
     const auto link = m_links.find(node);
     if (link == m_links.end())
         return std::nullopt;

@@ -78,7 +78,11 @@ public:
     bool isStoringNotes() const { return !m_storingMarks.empty(); }
 
     // For MachineChoice.
-    void setMachine(Time now, wire::Machine machine);
+    wire::Machine machine() const
+    {
+        return {m_node.options.stateMachine != nullptr, m_roster.isMachineFixed()};
+    }
+    void fixMachine(Time now);
     std::optional<wire::Machine> machineOf(
         const NodeId& node) const; // as it said last, unless it is a stranger
     // The first peer of this cluster that is running and `matches`. An earlier release names no machine.
@@ -212,7 +216,6 @@ private:
     Time m_tickDue{}, m_disksDue{};
     std::uint64_t m_reviewedVersion = 0; // of the history
     bool m_declines = false;
-    wire::Machine m_machine;
     bool m_prefersOwnResults = false;
     bool m_wasForcedAtStart = false;
     bool m_isForced = false; // the replica may still count recovering nodes as votes

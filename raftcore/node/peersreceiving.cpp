@@ -423,7 +423,7 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         std::get<EntriesAccepted>(changed.emplace(*reply)).matchIndex = reply->prevLogIndex;
     // The replica computes a result that has not come with the reply.
     if (const auto* reply = std::get_if<ForwardResult>(&datagram.body); reply != nullptr && reply->ok
-        && m_prefersOwnResults && link.machine && link.machine->isOwn != m_machine.isOwn)
+        && m_prefersOwnResults && link.machine && link.machine->isOwn != machine().isOwn)
         std::get<ForwardResult>(changed.emplace(*reply)).reason = resultTooLarge;
     if (std::holds_alternative<InstallSnapshot>(datagram.body))
         m_node.replica.setLeaderEntries(

@@ -89,6 +89,7 @@ public:
     static std::optional<bool> hasOwnMachineIn(
         const std::string& notes); // once that is fixed; see MachineChoice
     void fixMachine(bool isOwn);
+    bool isMachineFixed() const { return m_hasOwnMachine.has_value(); }
 
     std::string notes() const;
     bool takeChange(); // whether the notes must be stored before the next write; marks can wait

@@ -256,7 +256,7 @@ MUTANTS = [
     ("the only copy is told to move its files away", N + "operatorlog.cpp",
      "    return sentences.join(u' ').toStdString();", "    return (sentences.front() + sentences.back()).toStdString();"),
     ("a member compacts notes before the choice of a machine is fixed", N + "machinechoice.cpp",
-     "    if (m_own.isFixed || !matters())\n", "    if (true)\n"),
+     "    if (own().isFixed || !matters())\n", "    if (true)\n"),
     ("a file takes any state machine", N + "machinechoice.cpp", "Roster::hasOwnMachineIn(notes) == !isOwn ||", "notes == \"?\" ||"),
     ("the first member fixes the choice of a machine", N + "machinechoice.cpp", "(matters() && hasMajority())", "matters()"),
     ("a snapshot without the kept entries is accepted", N + "machinechoice.cpp", "    if (costsEntries) {", "    if (costsEntries && false) {"),
