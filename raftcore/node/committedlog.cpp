@@ -63,9 +63,12 @@ ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entr
 {
     RAFT_ASSERT(index > archiveEnd() && index > m_trim.upTo);
     if (isAppended(entry)) {
-        if (m_mode == Mode::Store || (m_mode == Mode::OwnMachine && !m_seen.otherValues))
-            (KeyValueMachine::isCommand(entry.data) ? m_seen.commands : m_seen.otherValues) = true;
-        m_keptBytes += keeps(entry.data) ? entry.data.size() + bytesBesideValue : 0;
+        const bool isKept = keeps(entry.data);
+        m_keptBytes += isKept ? entry.data.size() + bytesBesideValue : 0;
+        if (m_mode == Mode::Store)
+            (isKept ? m_seen.otherValues : m_seen.commands) = true;
+        else if (m_mode == Mode::OwnMachine && !m_seen.otherValues)
+            m_seen.otherValues = !KeyValueMachine::isCommand(entry.data);
         if (m_mode == Mode::Plain)
             return {};
     } else if (isAdminEntry(entry) && entry.data.starts_with(trimOrder)) {

@@ -61,6 +61,7 @@ void Replica::endPage(Pending& pending) const
             return true;
         range.to = item.index.previous();
         range.stopsAtEnd = false;
+        range.maxBytes = UINT64_MAX; // What is left fits, so no later call walks it again.
         return false;
     };
     m_committed.forEach(m_raft.log(), range.from, std::min(range.to, readableIndex()), fits);
