@@ -240,7 +240,7 @@ private:
                 return NodeChannel::Finish();
             });
         } else if (const auto* append = std::get_if<AppendRequest>(&body)) {
-            // The response repeats the batch, so it is decoded here, where that holds up nobody else.
+            // The response repeats the batch, so it is decoded here, and not on the node's thread.
             auto values = std::make_shared<std::vector<std::optional<T>>>();
             values->reserve(append->entries.size());
             for (const std::string& bytes : append->entries)

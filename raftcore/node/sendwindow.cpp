@@ -11,7 +11,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Duration maxQueueDelay = 10ms; // a fifth of the default heartbeat interval
-constexpr int jitterAllowance = 3;       // Few round trips exceed the shortest by more than so many jitters.
+constexpr int jitterAllowance = 3;       // Jitter alone rarely adds more than this multiple of its mean.
 constexpr Duration minQueueDelay = 1ms;  // A shorter one is noise.
 constexpr Duration measuringPeriod = 2s;
 

@@ -39,7 +39,7 @@ public:
 
 private:
     using Clock = std::chrono::steady_clock;
-    using Sockets = std::map<quint16, QUdpSocket>; // at the public ports, by the own ones
+    using Sockets = std::map<quint16, QUdpSocket>; // Each has a public port, and the key is its node's port.
     struct Waiting {
         Clock::time_point due;
         QByteArray bytes;

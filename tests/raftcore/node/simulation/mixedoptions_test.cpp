@@ -53,7 +53,7 @@ NodeOptions optionsOfRestore()
     return {.id = NodeId("R"), .members = {{NodeId("R"), {QHostAddress::LocalHost, 8'000}}}};
 }
 
-// Each start draws its options anew, while notes are appended at all members.
+// Each start draws new options, while notes are appended at all members.
 class MixedRun : World {
 public:
     explicit MixedRun(std::uint64_t seed) : World(seed), m_mark(dice.oneIn(2) ? "notebook" : "")
