@@ -176,10 +176,9 @@ void MainWindow::connectPanels()
     };
     m_whyLink = new ui::WhyLink(m_session, picture);
     picture->setLink(m_whyLink);
-    picture->setLogsView(m_logs);
-    connect(&m_branches->comparison(), &Comparison::changed, this, [this, picture] {
-        picture->setLogsView(m_branches->comparison().isOn() ? nullptr : m_logs); // Logs has only the left side.
-    });
+    picture->setLogsView(m_logs, [this] { return m_logs->room(); });
+    m_logs->setScene([picture] { return picture->sceneNow(); });
+    connect(picture, &ui::ClusterView::captionChanged, m_logs, &ui::LogsView::refresh);
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
     const auto askAboutStatus = [this, ask](RunStatus::Topic topic) {
         if (topic == RunStatus::Topic::Committing)

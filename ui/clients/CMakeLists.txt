@@ -12,4 +12,4 @@ raftarium_library(ui_clients COLD
     requestsmodel.h
     requestwatch.cpp
     requestwatch.h
-  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration raftcore_why Qt6::Widgets)

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/coresetup.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/entries.h"
 #include "raftcore/trace/observe/witness.h"
 #include "ui/clients/requestsmodel.h"
 
@@ -55,6 +56,8 @@ QString RequestWatch::reason(const Requested& request, const NodeState& asked, c
         return tr("%1 is pending: %2 is paused.").arg(what, node);
     if (!m_index.isZero() && m_index <= asked.commitIndex && (isInLog || m_index <= asked.log.baseIndex()))
         return tr("%1 is pending: index %3 is committed, but %2 has not replied yet.").arg(what, node, index);
+    if (isInLog && m_index <= why::committedIn(state, asked))
+        return tr("%1 is pending: entry %3 is committed, but %2 does not know that yet.").arg(what, node, index);
     if (isInLog && leads)
         return tr("%1 is pending: the leader %2 has it in its log as entry %3, which is not committed yet.").arg(what, node, index);
     if (const NodeState* leader = m_passedTo ? state.node(*m_passedTo) : nullptr) {

@@ -2,6 +2,7 @@
 raftarium_library(ui_cluster
   SOURCES
     badgepainting.cpp
+    boxes.cpp
     camera.cpp
     camera.h
     cards.cpp
@@ -30,6 +31,7 @@ raftarium_library(ui_cluster
     logmarkpainting.cpp
     logmarks.cpp
     motion.cpp
+    nodenotes.cpp
     nodepainting.cpp
     nodewords.cpp
     picture.cpp

@@ -102,39 +102,24 @@ QRectF ClusterPainter::boundsOf(const PacketShape& packet) const
     return {packet.center - reach, packet.center + reach};
 }
 
-// Its length and its angle change in steps, so that it keeps its stamp for many frames.
+// Its length changes in steps, so that it keeps its stamp for many frames.
 QPolygonF ClusterPainter::tailOf(const PacketShape& packet) const
 {
-    constexpr double lengthStep = 12, longestTail = 84, turnStep = 2;
-    const double flown = packet.trail.isEmpty() ? 0 : QLineF(packet.trail.first(), packet.center).length();
-    const double length =
-        std::min(std::floor(flown / lengthStep) * lengthStep, packet.faint ? longestTail / 3 : longestTail);
+    constexpr double lengthStep = 12, longestTail = 60;
+    const double length = std::min(std::floor(packet.flown / lengthStep) * lengthStep, longestTail);
     if (length <= 0)
         return {};
-    // The lane is curved, so the tail points at where the message was, and not against its bearing.
-    const double back = (1 - length / flown) * static_cast<double>(packet.trail.size() - 1);
-    const auto piece = static_cast<qsizetype>(back);
-    const QPointF was = QLineF(packet.trail[piece], packet.trail[piece + 1]).pointAt(back - std::floor(back));
-    const double angle = std::round(QLineF(packet.center, was).angle() / turnStep) * turnStep;
     const QPointF head = packet.center.toPoint();
-    const QPointF across = QLineF::fromPolar(m_theme.scaled(packet.faint ? 2 : 5), angle + 90).p2();
-    return QPolygonF{{head + across, head + QLineF::fromPolar(length, angle).p2(), head - across}};
+    const QPointF across = QLineF::fromPolar(m_theme.scaled(5), 90 - packet.bearing).p2();
+    return QPolygonF{{head + across, head - QLineF::fromPolar(length, -packet.bearing).p2(), head - across}};
 }
 
-// A tail shows where a message comes from. In a still, a line also leads back to its sender. While messages fly, Qt
-// would take too long to draw such lines, whereas the stamp of a tail costs next to nothing.
-void ClusterPainter::drawTrails(QPainter& painter, const Picture& picture, bool isStill)
+// A tail shows where a message comes from.
+void ClusterPainter::drawTails(QPainter& painter, const Picture& picture)
 {
     for (const PacketShape& packet : picture.packets) {
-        if (packet.trail.isEmpty())
-            continue;
         QColor color = m_theme.termColor(packet.term.value());
-        color.setAlphaF(packet.faint ? 0.35F : 0.55F);
-        if (isStill) {
-            painter.setPen(QPen(color, packet.faint ? 1 : 1.5));
-            painter.drawPolyline(packet.trail);
-        }
-
+        color.setAlphaF(0.45F);
         const QPolygonF tail = tailOf(packet);
         if (tail.isEmpty() || !isExposed(tail.boundingRect().adjusted(-2, -2, 2, 2)))
             continue;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The sides of a partition, the notices and the clients.
+// The data centers, the sides of a partition, the notices, the notes and the clients.
 #include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/clusterpainter.h"
@@ -19,7 +19,9 @@ namespace {
 
 ColorRole colorOf(const SideShape& side)
 {
-    return side.hasMajority ? ColorRole::Good : ColorRole::Fault;
+    if (!side.hasMajority)
+        return ColorRole::TextMuted;
+    return *side.hasMajority ? ColorRole::Good : ColorRole::Fault;
 }
 
 ColorRole colorOf(const RequestShape& request)
@@ -36,8 +38,8 @@ ColorRole colorOf(const RequestShape& request)
 // The line style repeats what the color says, for those who cannot tell green from orange.
 void ClusterPainter::drawSide(QPainter& painter, const SideShape& side) const
 {
-    painter.setPen(
-        QPen(m_theme.color(colorOf(side), 0.75), 1.5, side.hasMajority ? Qt::SolidLine : Qt::DashLine));
+    painter.setPen(QPen(m_theme.color(colorOf(side), 0.75), 1.5,
+                        side.hasMajority == false ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(m_theme.color(colorOf(side), m_theme.isDark() ? 0.11 : 0.085));
     painter.drawPath(regionOf(side));
 }
@@ -59,51 +61,69 @@ void ClusterPainter::drawPlate(QPainter& painter, const Words& words, double sca
     });
 }
 
-void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, const Picture& picture) const
-{
-    if (frame.label.name.isEmpty())
-        return;
-    painter.setPen(QPen(m_theme.color(ColorRole::Outline), 1.2));
-    painter.setBrush(m_theme.color(ColorRole::Accent, m_theme.isDark() ? 0.09 : 0.045));
-    painter.drawPath(regionOf(frame, picture));
-}
-
-void ClusterPainter::drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale)
+void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, double scale) const
 {
     using Tone = scene::DataCenterLabel::Tone;
-    if (frame.room.isNull())
-        return;
-    const ColorRole color = frame.label.tone == Tone::Safe ? ColorRole::Good
-        : frame.label.tone == Tone::Fatal                  ? ColorRole::Fault
-                                                           : ColorRole::TextMuted;
-    const QString title = frame.label.title;
-    const QString key =
-        title + u'\n' + frame.verdict + QString::number(static_cast<int>(color)) + QString::number(scale);
-    stamp(painter, key, frame.room.adjusted(-1, -1, 1, 1), [&](QPainter& on) {
-        const QRectF inside = frame.room.marginsRemoved(cardRim);
-        on.setPen(QPen(m_theme.color(color), 1.2));
-        on.setBrush(m_theme.color(ColorRole::Raised));
-        on.drawRoundedRect(frame.room, 5 * scale, 5 * scale);
-        on.setFont(fontOf(FontRole::Small, scale));
-        on.drawText(inside, Qt::AlignBottom | Qt::TextDontClip, frame.verdict);
-        on.setFont(fontOf(FontRole::SmallStrong, scale));
-        on.setPen(m_theme.color(ColorRole::Text));
-        on.drawText(inside, (frame.verdict.isEmpty() ? Qt::AlignCenter : Qt::AlignTop) | Qt::TextDontClip,
-                    on.fontMetrics().elidedText(title, Qt::ElideMiddle, qCeil(inside.width())));
-    });
+    const bool isLost = frame.label.tone == Tone::Lost;
+    const QColor tint = m_theme.color(isLost ? ColorRole::Fault : ColorRole::Accent);
+    painter.setPen(QPen(isLost ? tint : m_theme.color(ColorRole::Outline), 1.2,
+                        frame.label.name.isEmpty() ? Qt::DotLine : Qt::SolidLine));
+    painter.setBrush(mixed(m_theme.color(ColorRole::Canvas), tint, frame.label.name.isEmpty() ? 0 : 0.07));
+    painter.drawRoundedRect(frame.box, boxCorner, boxCorner);
+
+    const ColorRole color =
+        frame.label.tone == Tone::Fatal || isLost ? ColorRole::Fault : ColorRole::TextMuted;
+    const QSizeF verdict = sizeOfWords(frame.label.verdict, FontRole::Small, scale);
+    const bool isUnder = frame.room.height() > 1.6 * verdict.height();
+    QRectF line = frame.room;
+    line.setHeight(line.height() / (isUnder ? 2 : 1));
+    QRectF verdictRoom = line.translated(0, isUnder ? line.height() : 0);
+    verdictRoom.setWidth(std::min(verdict.width(), line.width() * (isUnder ? 1 : 0.6)));
+    if (!isUnder) {
+        verdictRoom.moveRight(line.right());
+        line.setRight(verdictRoom.left() - 4);
+    }
+    line.setWidth(
+        std::min(line.width(), sizeOfWords(frame.label.title, FontRole::SmallStrong, scale).width()));
+    drawFitted(painter, {frame.label.title, line, FontRole::SmallStrong}, scale, false);
+    if (!frame.label.verdict.isEmpty())
+        drawFitted(painter, {frame.label.verdict, verdictRoom, FontRole::Small, color}, scale, false);
 }
 
-// They lie above the clients' lines and the trails of messages, which cannot always go around them.
+void ClusterPainter::drawPair(QPainter& painter, const PairShape& pair) const
+{
+    const Qt::PenStyle faulty = pair.label.isCut ? Qt::DotLine : Qt::DashLine;
+    painter.setPen(pair.label.hasFault ? QPen(m_theme.color(ColorRole::Fault), 1.4, faulty)
+                                       : QPen(m_theme.color(ColorRole::Link, 0.7), 1.2));
+    painter.drawLine(pair.line);
+}
+
+// They lie above the clients' lines and the tails of messages, which cannot always go around them.
 void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 {
     using enum ColorRole;
-    for (const FrameShape& frame : picture.frames)
-        drawFrameTitle(painter, frame, picture.cardScale);
-    for (const PairShape& pair : picture.pairs)
-        drawPlate(painter, {pair.words, pair.room, FontRole::Small}, picture.cardScale, Outline, Canvas);
+    for (const PairShape& pair : picture.pairs) {
+        const Words delay{pair.label.delay, pair.room, FontRole::Small,
+                          pair.label.hasFault ? Fault : TextMuted};
+        if (!pair.room.isNull())
+            stamp(painter, delay.text + QChar(static_cast<int>(delay.color)),
+                  pair.room.marginsAdded(wordsRim), [&](QPainter& on) {
+                      on.fillRect(pair.room, m_theme.color(Canvas));
+                      drawFitted(on, delay, picture.typeScale, false);
+                  });
+    }
+    for (const NodeShape& node : picture.nodes) {
+        // A note that had to move away is tied to its node.
+        const QRectF near = node.label.adjusted(-12, -12, 12, node.room.height());
+        if (!node.noteRoom.isNull() && !near.intersects(node.noteRoom)) {
+            painter.setPen(QPen(m_theme.color(Outline), 1));
+            painter.drawLine(node.center, node.noteRoom.center());
+        }
+        drawPlate(painter, {node.note, node.noteRoom, FontRole::Small}, picture.cardScale, Outline, Surface);
+    }
     for (const SideShape& side : picture.sides)
         drawPlate(painter, {side.label, side.labelRoom, FontRole::SmallStrong}, picture.cardScale,
-                  colorOf(side), side.hasMajority ? GoodSoft : FaultSoft);
+                  colorOf(side), side.hasMajority == true ? GoodSoft : FaultSoft);
     for (const Notice& notice : picture.notices) {
         const auto [edge, ground] = notice.kind == Notice::Kind::Violation ? std::pair(Alarm, AlarmSoft)
             : notice.kind == Notice::Kind::RulesOff                        ? std::pair(Fault, FaultSoft)
@@ -146,7 +166,7 @@ void ClusterPainter::drawClient(QPainter& painter, const Picture& picture)
 {
     if (picture.client.isNull() || !isExposed(picture.client.adjusted(-2, -2, 2, 2)))
         return;
-    QString key = picture.clientName + QString::number(picture.cardScale);
+    QString key = QString::number(picture.cardScale);
     for (const RequestShape& request : picture.requests)
         key += u'\n' + request.what + request.where + request.state;
     const QRectF card = picture.client;
@@ -162,17 +182,13 @@ void ClusterPainter::drawClient(QPainter& painter, const Picture& picture)
             on.setPen(m_theme.color(color));
             on.drawText(room, static_cast<int>(Qt::AlignVCenter | align), words);
         };
-        if (!picture.clientName.isEmpty()) {
-            const QRectF title(card.left() + row / 2, card.top() + row / 4, card.width(), row);
-            const QPointF head(title.left() + row * 0.35, title.top() + row * 0.33);
-            on.setPen(Qt::NoPen);
-            on.setBrush(m_theme.color(ColorRole::Accent));
-            on.drawEllipse(head, row * 0.18, row * 0.18);
-            on.drawChord(QRectF(head.x() - row * 0.35, head.y() + row * 0.24, row * 0.7, row * 0.62), 0,
-                         180 * 16);
-            write(title.translated(row, 0), Qt::AlignLeft, picture.clientName, FontRole::SmallStrong,
-                  ColorRole::Text);
-        }
+        const QPointF head(card.left() + row * 0.75,
+                           card.top() + row * 0.58); // of a person, who stands for the clients
+        on.setPen(Qt::NoPen);
+        on.setBrush(m_theme.color(ColorRole::Accent));
+        on.drawEllipse(head, row * 0.18, row * 0.18);
+        on.drawChord(QRectF(head.x() - row * 0.35, head.y() + row * 0.24, row * 0.7, row * 0.62), 0,
+                     180 * 16);
         for (const RequestShape& request : picture.requests) {
             write(request.row, Qt::AlignLeft, request.what + u' ' + request.where, FontRole::Small,
                   ColorRole::Text);

@@ -6,7 +6,6 @@
 #include "ui/cluster/freeroom.h"
 #include "ui/cluster/ruler.h"
 
-#include <QCoreApplication>
 #include <QPainterPath>
 
 #include <algorithm>
@@ -59,9 +58,11 @@ void addLinksOf(const SideShape& side, std::vector<QRectF>& taken)
     }
 }
 
-// The messages fly there.
-bool isInRing(const QRectF& room, const Picture& picture)
+bool isInWayOfMessages(const QRectF& room, const Picture& picture)
 {
+    if (!picture.frames.empty())
+        return std::ranges::any_of(picture.pairs,
+                                   [&](const PairShape& pair) { return crosses(pair.line, room); });
     QPointF radii(1, 1);
     for (const NodeShape& node : picture.nodes) {
         const QPointF off = node.center - picture.middle;
@@ -90,14 +91,9 @@ Cards::Cards(const Picture& picture, const Look& look)
     , m_avoidsRing(picture.arrangement == Arrangement::Ring && look.layout.camera.isFit())
 {
     addNotices(picture, false);
-    // Frames come after all cards that could move to the band, so they cost the nodes no room. They tell what sides do.
-    if (picture.frames.empty())
-        addSides(picture);
+    addSides(picture);
     addClient(picture);
     addNotices(picture, true);
-    addFrames(picture);
-    if (!picture.frames.empty())
-        addSides(picture);
 }
 
 // `share` of the picture's width is the most that it may take.
@@ -105,7 +101,7 @@ Cards::Form Cards::formOf(const QString& words, FontRole font, double share, Nea
 {
     const int widest =
         std::max(1, static_cast<int>(m_area.width() * share - cardRim.left() - cardRim.right()) - 1);
-    return {(sizeOfWords(words, font, m_scale, widest) + QSizeF(1, 0)).grownBy(cardRim), nearness, words};
+    return {(sizeOfWords(words, font, m_scale, widest) + QSizeF(1, 0)).grownBy(cardRim), nearness};
 }
 
 void Cards::addNotices(const Picture& picture, bool areNeutral)
@@ -129,6 +125,8 @@ void Cards::addSides(const Picture& picture)
     constexpr std::size_t maxNodesWithLinks = 5; // Between more, the links leave no gap.
     for (std::size_t i = 0; i < picture.sides.size(); ++i) {
         const SideShape& side = picture.sides[i];
+        if (side.label.isEmpty())
+            continue;
         Card card{.owner = Owner::Side, .number = i, .forms = {}};
         if (side.nodes.size() <= maxNodesWithLinks)
             card.forms.push_back(formOf(side.label, FontRole::SmallStrong, 0.5, Nearness::BesideItsLinks));
@@ -138,57 +136,19 @@ void Cards::addSides(const Picture& picture)
     }
 }
 
-void Cards::addFrames(const Picture& picture)
-{
-    constexpr double maxShare = 0.4; // of the picture's width, for a long title
-    for (std::size_t i = 0; i < picture.frames.size(); ++i) {
-        const scene::DataCenterLabel& label = picture.frames[i].label;
-        const QSizeF title = sizeOfWords(label.title, FontRole::SmallStrong, m_scale);
-        const auto formWith = [&](const QString& verdict, Nearness nearness) {
-            const QSizeF below =
-                verdict.isEmpty() ? QSizeF(0, 0) : sizeOfWords(verdict, FontRole::Small, m_scale);
-            const double width = std::max(std::min(title.width(), m_area.width() * maxShare), below.width());
-            return Form{QSizeF(width + 2, title.height() + below.height()).grownBy(cardRim), nearness,
-                        verdict};
-        };
-        m_cards.push_back({.owner = Owner::Frame,
-                           .number = i,
-                           .forms = {formWith(label.verdict, Nearness::InItsFrame),
-                                     formWith(label.briefVerdict, Nearness::InItsFrame),
-                                     formWith(label.briefVerdict, Nearness::AtItsFrame),
-                                     formWith({}, Nearness::AtItsFrame)}});
-    }
-    const std::size_t first = m_cards.size();
-    for (std::size_t i = 0; i < picture.pairs.size(); ++i) {
-        const scene::PairLabel& label = picture.pairs[i].label;
-        const QString oneWay =
-            QCoreApplication::translate("ui::ClusterPainter", "%1 one way", "a delay").arg(label.delay);
-        const bool areNeighbors = !bordersBetween(picture.pairs[i], picture).empty();
-        m_cards.insert(areNeighbors ? m_cards.begin() + static_cast<std::ptrdiff_t>(first) : m_cards.end(),
-                       {.owner = Owner::Pair,
-                        .number = i,
-                        .forms = {formOf(oneWay, FontRole::Small, 1, Nearness::OnItsBorder),
-                                  formOf(label.delay, FontRole::Small, 1, Nearness::OnItsBorder),
-                                  formOf(label.withNames, FontRole::Small, 1, Nearness::Anywhere)}});
-    }
-}
-
 // The card has room for more rows than it shows, so that it stays in its place while requests come and go.
 void Cards::addClient(const Picture& picture)
 {
-    if (picture.clientName.isEmpty())
+    if (picture.requests.empty())
         return;
-    Card card{.owner = Owner::Client, .forms = {}};
-    const auto formWith = [&](std::size_t rows, const QString& title) {
-        return Form{sizeOfCard(picture, rows, !title.isEmpty()), Nearness::Anywhere, title, rows};
+    const auto formWith = [&](std::size_t rows) {
+        return Form{sizeOfCard(picture, rows), Nearness::Anywhere, rows};
     };
-    card.forms.push_back(formWith(scene::maxRequestsShown, picture.clientName));
-    card.forms.push_back(formWith(picture.requests.size(), picture.clientName));
-    if (!picture.requests.empty()) {
-        card.forms.push_back(formWith(picture.requests.size(), {}));
-        card.inBand = formWith(2, {});
-        card.forms.push_back(*card.inBand);
-    }
+    const auto lost = std::ranges::count(picture.requests, true, &RequestShape::showsLoss);
+    Card card{.owner = Owner::Client,
+              .forms = {},
+              .inBand = formWith(std::max<std::size_t>(1, static_cast<std::size_t>(lost)))};
+    card.forms = {formWith(scene::maxRequestsShown), formWith(picture.requests.size()), *card.inBand};
     m_cards.push_back(std::move(card));
 }
 
@@ -221,53 +181,16 @@ void Cards::moveToBand(Card& card)
     }
 }
 
-// A title stands at the edge of the picture, behind the nodes of its frame. Where that is full, it may stand among them.
-QRectF Cards::roomInFrame(const FrameShape& frame, const Form& form, const Picture& picture,
-                          const std::vector<QRectF>& taken) const
-{
-    const auto has = [&](QPointF point) { return frame.sector.containsPoint(point, Qt::OddEvenFill); };
-    const auto isSuitable = [&](const QRectF& room) {
-        if (form.nearness == Nearness::AtItsFrame)
-            return has(room.center());
-        return std::ranges::all_of(QPolygonF(room), has) && (!m_avoidsRing || !isInRing(room, picture));
-    };
-    std::vector<QPointF> wishes{m_area.topLeft(), m_area.topRight(), m_area.bottomLeft(),
-                                m_area.bottomRight()};
-    std::erase_if(wishes, std::not_fn(has));
-    const QPointF node = picture.node(frame.label.nodes[frame.label.nodes.size() / 2])->center;
-    wishes.insert(wishes.end(), {2 * node - picture.middle, (node + picture.middle) / 2});
-    for (const QPointF wish : wishes) {
-        if (const QRectF room = freeRoom(form.size, wish, m_area, taken, isSuitable); !room.isNull())
-            return room;
-    }
-    return {};
-}
-
-// Outside of the ring first, where no message flies.
-QRectF Cards::roomOnBorder(const PairShape& pair, const Form& form, const Picture& picture,
-                           const std::vector<QRectF>& taken) const
-{
-    for (const double share : {1.2, 1.35, 1.5, 1.05, 0.9, 1.75, 2.0, 0.7, 0.5, 0.3}) {
-        for (const QLineF& border : bordersBetween(pair, picture)) {
-            const QPointF wish = border.pointAt(share);
-            if (const QRectF room = freeRoom(form.size, wish, m_area, taken);
-                room.adjusted(6, 3, -6, -3).contains(wish) && !room.isNull())
-                return room;
-        }
-    }
-    return {};
-}
-
 QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture,
                       const std::vector<QRectF>& taken) const
 {
-    if (card.owner == Owner::Frame)
-        return roomInFrame(picture.frames[card.number], form, picture, taken);
-    if (form.nearness == Nearness::OnItsBorder)
-        return roomOnBorder(picture.pairs[card.number], form, picture, taken);
     if (card.owner != Owner::Side) {
-        return freeRoom(form.size, m_area.topLeft(), m_area, taken,
-                        [&](const QRectF& room) { return !m_avoidsRing || !isInRing(room, picture); });
+        std::vector<QRectF> avoided = taken;
+        for (const FrameShape& frame : picture.frames)
+            avoided.push_back(frame.box);
+        return freeRoom(form.size, m_area.topLeft(), m_area, avoided, [&](const QRectF& room) {
+            return !m_avoidsRing || !isInWayOfMessages(room, picture);
+        });
     }
     const SideShape& side = picture.sides[card.number];
     const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
@@ -287,6 +210,7 @@ bool Cards::place(const Picture& picture)
         if (picture.isInView(node.center, node.radius + node.room.width()))
             taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), node.room});
     }
+    addRoomsOfCards(taken, picture); // So far, only the data centers have any.
     for (const Card& card : m_cards) {
         if (card.isInBand)
             taken.push_back(card.room);
@@ -318,16 +242,7 @@ void Cards::putInto(Picture& picture) const
         case Owner::Side:
             picture.sides[card.number].labelRoom = card.room;
             break;
-        case Owner::Frame:
-            picture.frames[card.number].verdict = card.form.words;
-            picture.frames[card.number].room = card.room;
-            break;
-        case Owner::Pair:
-            picture.pairs[card.number].words = card.form.words;
-            picture.pairs[card.number].room = card.room;
-            break;
         case Owner::Client:
-            picture.clientName = card.form.words;
             putCard(picture, card.room, card.form.rows);
             break;
         }
@@ -344,18 +259,32 @@ void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture)
         taken.push_back(frame.room);
     for (const PairShape& pair : picture.pairs)
         taken.push_back(pair.room);
+    for (const NodeShape& node : picture.nodes) {
+        if (!node.noteRoom.isNull())
+            taken.push_back(node.noteRoom);
+    }
+}
+
+std::vector<QRectF> takenRooms(const Picture& picture)
+{
+    std::vector<QRectF> taken{picture.client, picture.whyLink};
+    for (const NodeShape& node : picture.nodes) {
+        const QPointF reach = QPointF(1, 1) * (node.radius * 1.12);
+        taken.insert(taken.end(),
+                     {{node.center - reach, node.center + reach},
+                      picture.wordsOf(node),
+                      picture.crownOf(node) | node.flag()});
+    }
+    addRoomsOfCards(taken, picture);
+    return taken;
 }
 
 void placeWhyLink(Picture& picture, QSizeF size)
 {
     if (size.isEmpty())
         return;
-    std::vector<QRectF> taken{picture.client};
-    for (const NodeShape& node : picture.nodes)
-        taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), picture.wordsOf(node)});
-    addRoomsOfCards(taken, picture);
     const QRectF area = areaForCards(picture);
-    picture.whyLink = freeRoom(size, area.topRight(), area, taken);
+    picture.whyLink = freeRoom(size, area.topRight(), area, takenRooms(picture));
 }
 
 } // namespace ui::picture

@@ -24,19 +24,12 @@ public:
     void putInto(Picture& picture) const;
 
 private:
-    enum class Owner : std::uint8_t { Notice, Side, Client, Frame, Pair };
-    enum class Nearness : std::uint8_t {
-        Anywhere,
-        AtItsSide,
-        BesideItsLinks,
-        InItsFrame,
-        AtItsFrame,
-        OnItsBorder
-    };
+    enum class Owner : std::uint8_t { Notice, Side, Client };
+    enum class Nearness : std::uint8_t { Anywhere, AtItsSide, BesideItsLinks };
+
     struct Form { // one way to show a card
         QSizeF size;
         Nearness nearness = Nearness::Anywhere;
-        QString words{};
         std::size_t rows = 0;
     };
     struct Card {
@@ -53,14 +46,9 @@ private:
     void addNotices(const Picture& picture, bool areNeutral);
     void addSides(const Picture& picture);
     void addClient(const Picture& picture);
-    void addFrames(const Picture& picture);
     void moveToBand(Card& card);
     [[nodiscard]] QRectF roomFor(const Card& card, const Form& form, const Picture& picture,
                                  const std::vector<QRectF>& taken) const;
-    [[nodiscard]] QRectF roomInFrame(const FrameShape& frame, const Form& form, const Picture& picture,
-                                     const std::vector<QRectF>& taken) const;
-    [[nodiscard]] QRectF roomOnBorder(const PairShape& pair, const Form& form, const Picture& picture,
-                                      const std::vector<QRectF>& taken) const;
 
     QRectF m_area;
     double m_scale;
@@ -68,7 +56,8 @@ private:
     std::vector<Card> m_cards;
 };
 
-void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture);
+void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture); // and of the notes
+std::vector<QRectF> takenRooms(const Picture& picture); // by those, and by the nodes and their words
 
 // The link comes and goes with the selection, so it moves no card and no node. It takes the room that is really left.
 void placeWhyLink(Picture& picture, QSizeF size);

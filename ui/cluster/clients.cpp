@@ -6,7 +6,6 @@
 #include "ui/cluster/cards.h"
 #include "ui/cluster/ruler.h"
 
-#include <QCoreApplication>
 #include <QLineF>
 
 #include <algorithm>
@@ -20,10 +19,6 @@ namespace ui::picture {
 using namespace raft::trace;
 
 namespace {
-
-struct ClientsTr {
-    Q_DECLARE_TR_FUNCTIONS(ui::ClusterPainter)
-};
 
 constexpr std::size_t maxNodesToAvoid = 9; // Between more, a line finds no gap.
 
@@ -137,18 +132,13 @@ std::vector<QRectF> boxesAlong(const LinkShape& line)
     return boxes;
 }
 
-void addRequests(Picture& picture, const ClusterState& state, const Look& look)
+void addRequests(Picture& picture, const ClusterState& state, const scene::Scene& scene, const Look& look)
 {
-    if (!look.client || !look.show.clients || picture.nodes.empty())
-        return;
-    const raft::Time freshSince = look.playhead - 4 * look.fade; // as long as it takes to notice a reply
-    picture.clientName = state.clients.size() > 1 ? ClientsTr::tr("Clients") : ClientsTr::tr("Client");
     // At speed, a stream's requests pass too fast to be read, so one row says how it fares.
-    const ClientView* stream = look.isSlow || look.frame <= raft::Duration::zero()
-        ? nullptr
-        : state.client(raft::cluster::command::AppendStream().client);
+    const ClientView* stream =
+        look.isSlow ? nullptr : state.client(raft::cluster::command::AppendStream().client);
     bool hasStream = false;
-    for (const ClientRequestView* asked : scene::requestsOf(state, freshSince)) {
+    for (const ClientRequestView* asked : scene.requests) {
         const bool isOfStream = stream != nullptr && asked->request.client == stream->id;
         if (isOfStream && std::exchange(hasStream, true))
             continue;
@@ -163,25 +153,25 @@ void addRequests(Picture& picture, const ClusterState& state, const Look& look)
         shape.mayBeStale = label.mayBeStale;
         shape.showsLoss = label.showsLoss;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
-        shape.isPast = asked->response && asked->changedAt <= freshSince;
+        shape.isPast = asked->response && asked->changedAt <= scene::freshSince(look);
         if (!isOfStream && scene::hasArrow(*asked, state))
             shape.arrowAt = asked->node;
     }
 }
 
 // Its width grows in steps, so that it does not tremble while a stream of requests passes.
-QSizeF sizeOfCard(const Picture& picture, std::size_t rows, bool hasTitle)
+QSizeF sizeOfCard(const Picture& picture, std::size_t rows)
 {
     constexpr double widthStep = 30, narrowest = 180;
     const double scale = picture.cardScale;
     const double row = clientRow * scale;
-    double width = sizeOfWords(picture.clientName, FontRole::SmallStrong, scale).width() + 2 * row;
+    double width = 0;
     for (const RequestShape& request : picture.requests) {
         const double needed = sizeOfWords(request.what + u' ' + request.where, FontRole::Small, scale).width()
-            + sizeOfWords(request.state, FontRole::SmallStrong, scale).width() + 1.5 * row;
+            + sizeOfWords(request.state, FontRole::SmallStrong, scale).width() + 2.4 * row;
         width = std::max({width, narrowest * scale, std::ceil(needed / widthStep) * widthStep});
     }
-    return {width, row * (static_cast<double>(rows) + (hasTitle ? 1.5 : 0.5))};
+    return {width, row * (static_cast<double>(rows) + 0.5)};
 }
 
 void putCard(Picture& picture, const QRectF& room, std::size_t rows)
@@ -192,8 +182,7 @@ void putCard(Picture& picture, const QRectF& room, std::size_t rows)
     std::ranges::sort(picture.requests, {}, &RequestShape::event);
     const double height = clientRow * picture.cardScale;
     picture.client = room.adjusted(0, 0, 0, -height * static_cast<double>(rows - picture.requests.size()));
-    QRectF row(room.left() + height / 2, room.top() + height * (picture.clientName.isEmpty() ? 0.25 : 1.25),
-               room.width() - height, height);
+    QRectF row(room.left() + 1.4 * height, room.top() + height / 4, room.width() - 1.9 * height, height);
     for (RequestShape& request : picture.requests) {
         request.row = row;
         row.translate(0, height);

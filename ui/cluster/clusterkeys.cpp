@@ -102,7 +102,7 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
     }
 }
 
-// Frames fill the whole picture, so their menu also has the most common commands for the cluster.
+// Boxes fill most of the picture, so their menu also has the most common commands for the cluster.
 bool ClusterView::showFrameMenu(QPointF point, QPoint global)
 {
     const picture::PairShape* pair = picture::pairAt(m_picture, point);

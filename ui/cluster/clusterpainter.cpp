@@ -56,14 +56,14 @@ QSizeF ClusterPainter::sizeOf(const QString& words, FontRole font) const
 
 void ClusterPainter::paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
 {
-    prepare(painter, picture, highlight, ratio);
+    prepare(painter, picture, ratio);
     m_exposed = painter.hasClipping() ? painter.clipBoundingRect() : QRectF();
     drawExposed(painter, picture, highlight);
 }
 
 void ClusterPainter::paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double ratio)
 {
-    prepare(painter, picture, highlight, ratio);
+    prepare(painter, picture, ratio);
     // Qt copies pixels quickly only within a single rectangle.
     for (const QRect& part : region) {
         painter.setClipRect(part);
@@ -73,7 +73,7 @@ void ClusterPainter::paintParts(QPainter& painter, const QRegion& region, const 
     painter.setClipping(false);
 }
 
-void ClusterPainter::prepare(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
+void ClusterPainter::prepare(QPainter& painter, const Picture& picture, double ratio)
 {
     if (!m_sprites || m_spriteRatio != ratio) {
         m_sprites.emplace(m_theme, ratio);
@@ -83,7 +83,7 @@ void ClusterPainter::prepare(QPainter& painter, const Picture& picture, const Hi
         m_words.clear();
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    m_labels = labelsOfPackets(picture, !picture.contents || !highlight.paused);
+    m_labels = labelsOfPackets(picture);
     if (m_shapesOnly)
         return;
     keepLayer(picture, ratio);
@@ -98,9 +98,14 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     } else {
         painter.drawPixmap(0, 0, picture.ribbons.empty() ? m_layer : m_layerWithRibbons);
     }
+    if (picture.focusLink) {
+        const QColor color = m_theme.termColor(picture.focusLink->term.value());
+        drawLink(painter, picture.focusLink->link, color, 2);
+        drawHead(painter, picture.focusLink->link, 1, color);
+    }
     drawLosses(painter, picture);
     drawRequestLines(painter, picture);
-    drawTrails(painter, picture, highlight.paused);
+    drawTails(painter, picture);
     drawCards(painter, picture);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
         if (const auto* ref = std::get_if<LinkRef>(subject))
@@ -117,9 +122,8 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     }
     for (const NodeShape& node : picture.nodes) {
         if (picture.labelled)
-            drawLogMarks(painter, node, picture);
+            drawLogMarks(painter, node);
     }
-    drawFlowCounts(painter, picture, highlight);
     drawTransfer(painter, picture);
     drawPackets(painter, picture, highlight);
     drawCrowns(painter, picture);
@@ -140,13 +144,11 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     Resting now;
     now.size = picture.size;
     now.ratio = ratio;
-    now.links.reserve(picture.links.size());
-    for (const LinkShape& link : picture.links)
-        now.links.emplace_back(link.start, link.end, link.cut, link.held, link.impaired);
+    now.links = picture.links;
     now.sides = picture.sides;
     now.clearings = clearingsOf(picture);
-    for (const FrameShape& frame : picture.frames)
-        now.frames.push_back(frame.sector);
+    now.frames = picture.frames;
+    now.pairs = picture.pairs;
     if (m_resting == now)
         return;
     m_resting = std::move(now);
@@ -161,8 +163,10 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
 void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
 {
     drawGround(painter, picture.size);
+    for (const PairShape& pair : picture.pairs)
+        drawPair(painter, pair);
     for (const FrameShape& frame : picture.frames)
-        drawFrame(painter, frame, picture);
+        drawFrame(painter, frame, picture.typeScale);
     if (!picture.sides.empty()) {
         QPainterPath open;
         open.addRect(QRectF(QPointF(), picture.size));
@@ -176,13 +180,13 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
     }
     // Idle links recede, so that the eye goes to the messages.
     const QColor idle = m_theme.color(ColorRole::LinkFaint, m_theme.kind() == ThemeKind::HighContrast ? 1 : 0.45);
-    for (const LinkShape& link : picture.links) {
-        if (!link.cut && !link.held && !link.impaired)
-            drawLink(painter, link, link.isOneWay ? m_theme.color(ColorRole::Link) : idle, 1.2);
-    }
-    for (const LinkShape& link : picture.links) {
-        if ((link.cut || link.held || link.impaired) && !link.walled)
-            drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), 0.4), 1.2);
+    const QColor faulty = mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), 0.4);
+    for (const bool hasFault : {false, true}) {
+        for (const LinkShape& link : picture.links) {
+            if ((link.cut || link.held || link.impaired) != hasFault || link.walled || (link.isTwoWay && link.to < link.from))
+                continue;
+            drawLink(painter, link.isTwoWay ? link.centered() : link, hasFault ? faulty : link.isOneWay ? m_theme.color(ColorRole::Link) : idle, 1.2);
+        }
     }
 }
 
@@ -287,7 +291,7 @@ void ClusterPainter::drawDrag(QPainter& painter, const Picture& picture, const H
     if (highlight.dropOn) {
         painter.setPen(QPen(m_theme.color(ColorRole::Accent), 2));
         painter.setBrush(m_theme.color(ColorRole::Accent, 0.1));
-        painter.drawPath(regionOf(*highlight.dropOn, picture));
+        painter.drawRoundedRect(highlight.dropOn->box, boxCorner, boxCorner);
         painter.drawEllipse(highlight.dragTo, picture.radius, picture.radius);
     } else if (highlight.dragFrom) {
         if (const NodeShape* from = picture.node(*highlight.dragFrom)) {

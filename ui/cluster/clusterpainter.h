@@ -49,7 +49,7 @@ public:
     // Paints only `region`, and replaces the painter's clipping.
     void paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
 
-    std::vector<PacketLabel> labelsOfPackets(const Picture& picture, bool withNames) const;
+    std::vector<PacketLabel> labelsOfPackets(const Picture& picture) const;
     // What the packets with their tails and labels, and the entries that land, cover while time runs.
     std::vector<QRectF> boundsOfTraffic(const Picture& picture) const;
     static QRectF boundsOfCommit(const NodeShape& node);
@@ -67,10 +67,11 @@ private:
     struct Resting { // what the kept layer was drawn from
         QSizeF size;
         double ratio = 0;
-        std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
+        std::vector<LinkShape> links;
         std::vector<SideShape> sides;
         std::vector<QRectF> clearings; // crowns and words, which the sides avoid
-        std::vector<QPolygonF> frames;
+        std::vector<FrameShape> frames;
+        std::vector<PairShape> pairs;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
 
@@ -79,7 +80,7 @@ private:
         std::vector<Cell> cells;
         std::vector<Stretch> stretches;
         QRectF room;
-        bool isDiskKnown = false, showsTerm = false;
+        bool showsTerm = false;
         friend bool operator==(const KeptWords&, const KeptWords&) = default;
     };
 
@@ -88,7 +89,7 @@ private:
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
     bool isExposed(const QRectF& bounds) const { return m_exposed.isEmpty() || m_exposed.intersects(bounds); }
     QSizeF sizeOf(const QString& words, FontRole font) const;
-    void prepare(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio); // up to the layer
+    void prepare(QPainter& painter, const Picture& picture, double ratio); // up to the layer
     void drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void keepLayer(const Picture& picture, double ratio);
     void drawLayer(QPainter& painter, const Picture& picture);
@@ -97,23 +98,20 @@ private:
     void drawRequestLines(QPainter& painter, const Picture& picture);
     void drawClient(QPainter& painter, const Picture& picture);
     static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
-    void addLossLabels(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const;
-    void addNames(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const;
     bool isHidden(const PacketShape& packet, const Picture& picture) const;
     QRectF boundsOf(const PacketShape& packet) const;
     QPolygonF tailOf(const PacketShape& packet) const; // empty if it has none
-    void drawTrails(QPainter& painter, const Picture& picture, bool isStill);
+    void drawTails(QPainter& painter, const Picture& picture);
     void stampBadge(QPainter& painter, PacketShape packet, bool showsTerms);
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
-    void drawLogMarks(QPainter& painter, const NodeShape& node, const Picture& picture);
+    void drawLogMarks(QPainter& painter, const NodeShape& node);
     void drawGround(QPainter& painter, QSizeF size) const;
-    void drawFrame(QPainter& painter, const FrameShape& frame, const Picture& picture) const;
-    void drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale);
+    void drawFrame(QPainter& painter, const FrameShape& frame, double scale) const;
+    void drawPair(QPainter& painter, const PairShape& pair) const;
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
     void keepRibbons(const Picture& picture);
     void drawRibbons(QPainter& painter, const Picture& picture) const;
     void drawLosses(QPainter& painter, const Picture& picture) const;
-    void drawFlowCounts(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight);
     void drawGlow(QPainter& painter, const NodeShape& node);
     void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the track and the body, drawn once per look
@@ -128,15 +126,14 @@ private:
     void drawTransfer(QPainter& painter, const Picture& picture) const;
     void drawReceived(QPainter& painter, const NodeShape& node) const;
     void drawKeptWords(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight); // name, role and log
-    void drawFitted(QPainter& painter, const Words& words, double scale) const;
+    void drawFitted(QPainter& painter, const Words& words, double scale, bool hasGround = true) const;
     void drawWords(QPainter& painter, const QRectF& room, Qt::Alignment align, const QString& words) const;
     void drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight);
     void stampCell(QPainter& painter, const Cell& cell, bool showsTerm);
     void drawContents(QPainter& painter, const Cell& cell) const;
     void drawNumbers(QPainter& painter, const NodeShape& node) const;
     void drawPackets(QPainter& painter, const Picture& picture, const Highlight& highlight);
-    void drawNote(QPainter& painter, const Picture& picture, const PacketShape& packet, bool isMeant, std::vector<QRectF>& taken) const;
-    void drawNotes(QPainter& painter, const Picture& picture, const Highlight& highlight) const;
+    void drawFields(QPainter& painter, const Picture& picture, const PacketShape& packet) const;
     void stampPacket(QPainter& painter, const PacketShape& packet);
     void drawArrow(QPainter& painter, const PacketShape& packet) const;
     void drawDrag(QPainter& painter, const Picture& picture, const Highlight& highlight) const;

@@ -2,12 +2,12 @@
 #include "ui/cluster/clusterview.h"
 
 #include "raftcore/analysis/narration/steps.h"
-#include "raftcore/analysis/narration/sides.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
+#include "ui/session/sessionfocus.h"
 #include "ui/session/standing.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -87,12 +87,20 @@ void ClusterView::setLink(QWidget* link)
     link->installEventFilter(this);
 }
 
-void ClusterView::setLogsView(QWidget* logs)
+void ClusterView::setLogsView(QWidget* logs, std::function<scene::LogsRoom()> room)
 {
     m_logs = logs;
-    if (logs)
-        logs->installEventFilter(this);
+    m_logsRoom = std::move(room);
+    logs->installEventFilter(this);
     update();
+}
+
+void ClusterView::setCaption(std::optional<Caption> caption)
+{
+    if (std::exchange(m_caption, caption) == caption)
+        return;
+    update();
+    Q_EMIT captionChanged();
 }
 
 bool ClusterView::eventFilter(QObject* watched, QEvent* event)
@@ -102,9 +110,12 @@ bool ClusterView::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
-void ClusterView::mirror(const ClusterView* original)
+void ClusterView::mirror(ClusterView* original)
 {
     m_original = original;
+    m_twin = original;
+    original->m_twin = this;
+    installEventFilter(m_twin);
     connect(original, &ClusterView::layoutChanged, this, qOverload<>(&QWidget::update));
     connect(&original->m_session, &Session::transportChanged, this, qOverload<>(&QWidget::update));
 }
@@ -288,17 +299,18 @@ void ClusterView::onFrame()
 
 picture::Picture ClusterView::rebuild()
 {
+    picture::Look look = lookNow();
     // A node joins, or goes to another side or data center: the rest makes room.
-    Standing now{m_session.state().nodes.size(), !m_session.state().dataCenters.isEmpty()};
+    const raft::trace::ClusterState& model = look.model ? *look.model : m_session.state();
+    Standing now{model.nodes.size(), !model.dataCenters.isEmpty()};
     if (now.hasDataCenters && !m_standing.hasDataCenters) // Only the ring shows them.
-        m_layout.arrangement = Arrangement::Ring;
+        m_layout.arrangement = look.layout.arrangement = Arrangement::Ring;
     if (m_layout.arrangement != Arrangement::Free)
-        now.places = placesFor(m_session.state(), sidesOf(m_session.state()), m_layout.arrangement == Arrangement::Ring);
+        now.places = picture::orderOf(model, m_layout.arrangement);
     const bool regroups = now.nodes == m_standing.nodes && now.places.size() == m_standing.places.size() && now.places != m_standing.places;
     const bool isOther = now != std::exchange(m_standing, now);
     if (isOther && !m_original && !m_picture.nodes.empty() && (regroups || m_travel.state() != QAbstractAnimation::Running))
         travel(regroups ? 4 : 1); // The eye must be able to follow nodes that change places.
-    picture::Look look = lookAt(size(), m_themes.theme());
     const ClusterView& source = m_original ? *m_original : *this;
     if (source.m_travel.state() == QAbstractAnimation::Running) {
         look.way = source.m_travel.currentValue().toDouble();
@@ -313,21 +325,59 @@ picture::Picture ClusterView::rebuild()
         if (const auto* packet = std::get_if<PacketRef>(subject))
             look.apart.push_back(packet->packet);
     }
-    // Wording the badges takes a quarter of the time, and only an event changes them.
-    if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
-        m_badges = look.badges ? rulesets::badges(m_session.state()) : QStringList();
-    look.wordedBadges = m_badges;
-    look.areLogsInView = m_logs && m_logs->isVisible();
     if (m_link && !m_link->isHidden())
         look.whyLink = m_link->size();
     picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));
     if (!look.whyLink.isEmpty())
         m_link->move(m_picture.whyLink.isNull() ? QPoint(width() - m_link->width(), 0) : m_picture.whyLink.topLeft().toPoint());
-    for (picture::NodeShape& node : m_picture.nodes)
+    for (picture::NodeShape& node : m_picture.nodes) {
         node.isRingHovered = node.hasRingButton && node.id == m_hoveredRing;
+        node.showsRingButton = !m_caption || node.isRingHovered || (look.focus && look.focus->has(node.id));
+    }
+    if (m_twin && m_twin->isVisible() && before.band != m_picture.band)
+        m_twin->update();
     if (m_edit)
         m_edit(m_picture);
     return before;
+}
+
+picture::Look ClusterView::lookNow() const
+{
+    const ClusterView& source = m_original ? *m_original : *this;
+    picture::Look look = lookAt(size(), m_themes.theme());
+    look.header = &m_session.header();
+    look.focus = focusIn(m_session);
+    if (!look.focus && m_caption && !m_caption->nodes.empty())
+        look.focus = scene::Focus{scene::Focus::Source::Sentence, m_caption->nodes};
+    // Wording the badges takes a quarter of the time, and only an event changes them.
+    if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
+        m_badges = look.badges ? rulesets::badges(m_session.state()) : QStringList();
+    look.wordedBadges = m_badges;
+    const bool areLogsInView = m_logs && m_logs->isVisible();
+    if (areLogsInView)
+        look.logs = m_logsRoom();
+    look.hasRows = source.m_show.logs || (m_caption ? m_caption->hasRows : std::nullopt).value_or(!areLogsInView);
+    if (m_twin && m_twin->isVisible() && isVisible())
+        shareLayout(look);
+    return look;
+}
+
+// The half with more nodes decides the places, or else the one with a partition, or else the left one.
+void ClusterView::shareLayout(picture::Look& look) const
+{
+    const raft::trace::ClusterState& own = m_session.state();
+    const raft::trace::ClusterState& other = m_twin->m_session.state();
+    const auto rankOf = [](const raft::trace::ClusterState& state, bool isLeft) { return std::tuple(state.nodes.size(), !sidesOf(state).empty(), isLeft); };
+    if (own.dataCenters == other.dataCenters && (own.dataCenters.isEmpty() || own.nodes.size() == other.nodes.size())
+        && rankOf(other, m_original != nullptr) > rankOf(own, m_original == nullptr))
+        look.model = &other;
+    look.leastBand = m_twin->m_picture.band;
+    look.hasRows = true; // Logs shows only the left half.
+}
+
+scene::Scene ClusterView::sceneNow() const
+{
+    return picture::sceneOf(m_session.state(), lookNow());
 }
 
 picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
@@ -338,7 +388,8 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.size = size;
     look.scale = theme.scale();
     look.fade = source.m_session.clusterTimeFor(fadeOfEnded);
-    look.frame = source.m_session.isRunning() ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
+    const double rate = source.m_caption && source.m_caption->isAtIt ? 0 : rateOfScene(source.m_session);
+    look.frame = rate > 0 ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
     look.show = source.m_show;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.roles = m_session.header().knows(raft::trace::Known::Roles);
@@ -347,9 +398,9 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
     look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
-    look.isSlow = !source.m_session.isRunning() || source.m_session.shownRate() <= scene::fastestSlowMotion;
+    look.isSlow = rate <= scene::fastestSlowMotion;
     if (m_session.isOpen())
-        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, source.m_session.isRunning() ? source.m_session.shownRate() : 0);
+        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, rate);
     look.layout = source.m_layout;
     look.usualDelay = m_session.header().delay;
     return look;

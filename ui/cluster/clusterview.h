@@ -51,11 +51,20 @@ public:
 
     // Gives this child of the view a place where it covers nothing.
     void setLink(QWidget* link);
-    // The view that shows the logs of the same run, or null. See Look::areLogsInView.
-    void setLogsView(QWidget* logs);
+    // The view that shows the logs of the same run, and what it has room for. While it is hidden, the nodes have rows of entries.
+    void setLogsView(QWidget* logs, std::function<scene::LogsRoom()> room);
+    scene::Scene sceneNow() const; // which that view draws too
+
+    struct Caption { // of a lesson, while its own run is shown
+        std::vector<raft::NodeId> nodes; // that it points out
+        bool isAtIt = false;             // The picture stands at its instant.
+        std::optional<bool> hasRows;     // if the lesson says which parts the picture has
+        friend bool operator==(const Caption&, const Caption&) = default;
+    };
+    void setCaption(std::optional<Caption> caption);
 
     // Beside another picture, of another branch: stands, looks and moves as that one does. It must live longer.
-    void mirror(const ClusterView* original);
+    void mirror(ClusterView* original);
 
     // For lessons: `edit` changes each picture before it is drawn, and `overlay` draws on top. Either may be empty.
     void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay);
@@ -90,6 +99,7 @@ public:
 Q_SIGNALS:
     void opened(const ui::Subject& subject); // double click: show it in the inspector
     void whyWanted(const ui::Subject& subject);
+    void captionChanged();
     void moved(); // by the person, who may want it back
     void layoutChanged(); // places, camera or what is shown; each frame while things travel
 
@@ -132,6 +142,8 @@ private:
     void look(const picture::Camera& camera);
     void showFit();
     void retranslate();
+    picture::Look lookNow() const; // with the focus
+    void shareLayout(picture::Look& look) const;
     picture::Picture rebuild(); // returns the picture that it replaces
     void paintHint(QPainter& painter, const QString& words) const;
     bool moveByKey(int key, bool finely);
@@ -166,8 +178,8 @@ private:
     std::function<void(const raft::NodeId&)> m_picker;
     std::function<void(picture::Picture&)> m_edit;
     std::function<void(QPainter&, const picture::Picture&)> m_overlay;
-    std::optional<std::uint64_t> m_badgesAfter; // the event after which m_badges were worded
-    QStringList m_badges;
+    mutable std::optional<std::uint64_t> m_badgesAfter; // the event after which m_badges were worded
+    mutable QStringList m_badges;
     QRegion m_moved; // since the last paint, if nothing else changed
     picture::Show m_show;
     picture::Layout m_layout, m_layoutBefore; // before a node was moved
@@ -183,7 +195,10 @@ private:
     QPushButton* m_fit;
     QWidget* m_link = nullptr;
     QPointer<QWidget> m_logs;
+    std::function<scene::LogsRoom()> m_logsRoom;
+    std::optional<Caption> m_caption;
     const ClusterView* m_original = nullptr;
+    QPointer<ClusterView> m_twin; // the other half of a comparison
     Gesture m_gesture = Gesture::None;
     raft::NodeId m_gestureNode, m_linksOf, m_hoveredRing;
     QPointF m_pressedAt;

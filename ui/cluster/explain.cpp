@@ -31,7 +31,7 @@ QString ClusterView::explain(const Subject& subject) const
                       subject);
 }
 
-// A frame's title also lists its delays, because the picture may have no room for those of many data centers.
+// A box's title also lists its delays, because the picture may have no room for those of many data centers.
 QString ClusterView::explainFrame(QPointF point) const
 {
     if (const picture::PairShape* pair = picture::pairAt(m_picture, point))
@@ -51,6 +51,8 @@ QString ClusterView::explainMark(QPointF point) const
 {
     if (QString words = explainFrame(point); !words.isEmpty())
         return words;
+    if (m_picture.client.contains(point))
+        return tr("The latest requests of the clients, and their replies.");
     for (const picture::NodeShape& node : m_picture.nodes) {
         for (std::size_t i = 0; i < node.overwritten.size(); ++i) {
             if (!node.overwritten[i].rect.contains(point))
@@ -122,9 +124,13 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         if (raft::trace::targetOf(active.fault) == id && !std::holds_alternative<raft::trace::fault::Pause>(active.fault))
             lines << QStringLiteral("⚠ ") + Narrator::fault(active.fault);
     }
-    for (const picture::SideShape& side : m_picture.sides) {
-        if (std::ranges::count(side.nodes, id) > 0)
-            lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(side.nodes), side.label);
+    const bool isWithheld = std::ranges::any_of(m_picture.sides, [](const picture::SideShape& side) { return !side.hasMajority; });
+    for (const Side& side : isWithheld ? std::vector<Side>() : sidesOf(m_session.state())) {
+        std::vector<raft::NodeId> nodes;
+        for (const std::size_t i : side)
+            nodes.push_back(m_session.state().nodes[i].id);
+        if (std::ranges::count(nodes, id) > 0)
+            lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(nodes), standingOf(side, m_session.state()).label);
     }
     if (node->paused)
         lines << tr("It is paused. Packets wait in its inbox.");

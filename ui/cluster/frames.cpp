@@ -1,136 +1,122 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/frames.h"
 
-#include <QPainterPathStroker>
+#include "ui/cluster/freeroom.h"
+#include "ui/cluster/ruler.h"
 
 #include <cmath>
-#include <numbers>
 
 namespace ui::picture {
 
 namespace {
 
-constexpr double fullTurn = 2 * std::numbers::pi;
-
-// Clockwise, because y grows downward.
-double angleOfRay(QPointF ray)
+// A delay stands on its line, and if possible on no other. A short line has it at its side.
+QRectF roomOnLine(const PairShape& pair, const Picture& picture, const std::vector<QRectF>& taken)
 {
-    return std::atan2(ray.y(), ray.x());
-}
-
-double turnBetween(double from, double to)
-{
-    return std::fmod(to - from + 2 * fullTurn, fullTurn);
-}
-
-// How far a node's disc and words reach around the ring from its center: clockwise for 1, and the other way for -1.
-double angularReach(const NodeShape& node, QPointF middle, double direction)
-{
-    double reach = 0;
-    for (const QRectF& room : {roomOfDisc(node.center, node.radius), node.room}) {
-        for (const QPointF corner : {room.topLeft(), room.topRight(), room.bottomLeft(), room.bottomRight()})
-            reach =
-                std::max(reach,
-                         direction
-                             * std::remainder(angleOfRay(corner - middle) - angleOfRay(node.center - middle),
-                                              fullTurn));
+    const QSizeF size = sizeOfWords(pair.label.delay, FontRole::Small, picture.typeScale) + QSizeF(4, 0);
+    const QRectF area(QPointF(), picture.size);
+    for (const bool mayCross : {false, true}) {
+        for (const double share : {0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85}) {
+            QRectF room(QPointF(), size);
+            room.moveCenter(pair.line.pointAt(share));
+            const auto isCrossed = [&](const PairShape& other) {
+                return &other != &pair && crosses(other.line, room);
+            };
+            if (area.contains(room) && (mayCross || std::ranges::none_of(picture.pairs, isCrossed))
+                && std::ranges::none_of(taken, [&](const QRectF& other) { return other.intersects(room); }))
+                return room;
+        }
     }
-    return reach;
+    const double reach = size.height();
+    return freeRoom(size, pair.line.center(), area, taken, [&](const QRectF& room) {
+        return crosses(pair.line, room.adjusted(-reach, -reach, reach, reach));
+    });
 }
 
-// It halves the room that two neighbors leave between them, but never comes close to either.
-QLineF borderBetween(const NodeShape& last, const NodeShape& next, QPointF middle)
+template <class Shape, class Test>
+const Shape* firstShape(const std::vector<Shape>& shapes, Test test)
 {
-    constexpr double leastShare = 0.3;
-    const double from = angleOfRay(last.center - middle);
-    const double apart = turnBetween(from, angleOfRay(next.center - middle));
-    const double free = (angularReach(last, middle, 1) + apart - angularReach(next, middle, -1)) / 2;
-    const double angle = from + std::clamp(free, leastShare * apart, (1 - leastShare) * apart);
-    const double length = (QLineF(middle, last.center).length() + QLineF(middle, next.center).length()) / 2;
-    return {middle, middle + QPointF(std::cos(angle), std::sin(angle)) * length};
+    const auto found = std::ranges::find_if(shapes, test);
+    return found != shapes.end() ? &*found : nullptr;
 }
 
 } // namespace
 
-void addFrames(Picture& picture, const raft::trace::ClusterState& state, const Look& look)
+void addFrames(Picture& picture, const scene::Scene& scene)
 {
     if (picture.arrangement != Arrangement::Ring)
         return;
-    for (scene::DataCenterLabel& label : scene::labelsOfFrames(state))
-        picture.frames.push_back({std::move(label)});
-    for (scene::PairLabel& label : scene::labelsOfPairs(state, look.usualDelay))
-        picture.pairs.push_back({std::move(label)});
+    for (const scene::DataCenterLabel& label : scene.frames)
+        picture.frames.push_back({label});
+    for (const scene::PairLabel& label : scene.pairs)
+        picture.pairs.push_back({label});
 }
 
-void outlineFrames(Picture& picture)
+void outlineFrames(Picture& picture, const std::vector<QRectF>& boxes)
 {
-    std::vector<FrameShape>& frames = picture.frames;
-    if (frames.size() == 1) {
-        frames.front().sector = QRectF(QPointF(), picture.size);
-        return;
+    const double margin = 8 * picture.typeScale;
+    for (std::size_t i = 0; i < picture.frames.size(); ++i) {
+        const QRectF& box = picture.frames[i].box = boxes.at(i);
+        picture.frames[i].room = {box.left() + margin, box.top() + 3, box.width() - 2 * margin,
+                                  titleHeightOf(box.width(), picture.typeScale) - 3};
     }
-    for (std::size_t i = 0; i < frames.size(); ++i) {
-        const FrameShape& next = frames[(i + 1) % frames.size()];
-        frames[i].border = borderBetween(*picture.node(frames[i].label.nodes.back()),
-                                         *picture.node(next.label.nodes.front()), picture.middle);
+    std::vector<PairShape*> shortestFirst;
+    for (PairShape& pair : picture.pairs) {
+        pair.line = lineBetween(boxes.at(pair.label.one), boxes.at(pair.label.other));
+        shortestFirst.push_back(&pair);
     }
-    constexpr int corners = 4; // of the arc, which lies outside of the picture
-    const double outside =
-        2 * (picture.middle.manhattanLength() + picture.size.width() + picture.size.height());
-    for (std::size_t i = 0; i < frames.size(); ++i) {
-        const double from =
-            angleOfRay(frames[(i + frames.size() - 1) % frames.size()].border.p2() - picture.middle);
-        const double turn = turnBetween(from, angleOfRay(frames[i].border.p2() - picture.middle));
-        frames[i].sector = {picture.middle};
-        for (int k = 0; k <= corners; ++k) {
-            const double angle = from + turn * k / corners;
-            frames[i].sector << picture.middle + QPointF(std::cos(angle), std::sin(angle)) * outside;
-        }
+    std::ranges::stable_sort(shortestFirst, {}, [](const PairShape* pair) { return pair->line.length(); });
+    std::vector<QRectF> taken = boxes;
+    for (PairShape* pair : shortestFirst) {
+        pair->room = roomOnLine(*pair, picture, taken);
+        taken.push_back(pair->room);
     }
 }
 
-QPainterPath regionOf(const FrameShape& frame, const Picture& picture)
+QLineF lineBetween(const QRectF& one, const QRectF& other)
 {
-    constexpr double gap = 10, edge = 2, corner = 10;
-    QPainterPath whole, sector;
-    whole.addRoundedRect(QRectF(QPointF(), picture.size).adjusted(edge, edge, -edge, -edge), corner, corner);
-    if (picture.frames.size() == 1)
-        return whole;
-    sector.addPolygon(frame.sector);
-    sector.closeSubpath();
-    QPainterPathStroker borders;
-    borders.setWidth(gap);
-    return whole.intersected(sector.subtracted(borders.createStroke(sector)));
+    const QLineF centers(one.center(), other.center());
+    const auto shareInside = [&centers](const QRectF& box) {
+        constexpr double upright = 1e-6;
+        return std::min(box.width() / std::max(upright, std::abs(centers.dx())),
+                        box.height() / std::max(upright, std::abs(centers.dy())))
+            / 2;
+    };
+    return {centers.pointAt(shareInside(one)), centers.pointAt(1 - shareInside(other))};
 }
 
-std::vector<QLineF> bordersBetween(const PairShape& pair, const Picture& picture)
+bool crosses(const QLineF& line, const QRectF& rect)
 {
-    std::vector<QLineF> borders;
-    for (const auto& [first, second] :
-         {std::pair(pair.label.one, pair.label.other), std::pair(pair.label.other, pair.label.one)}) {
-        if ((first + 1) % picture.frames.size() == second)
-            borders.push_back(picture.frames[first].border);
-    }
-    return borders;
+    const auto meets = [&line](QPointF from, QPointF to) {
+        return line.intersects({from, to}, nullptr) == QLineF::BoundedIntersection;
+    };
+    return rect.contains(line.p1()) || rect.contains(line.p2()) || meets(rect.topLeft(), rect.bottomRight())
+        || meets(rect.topRight(), rect.bottomLeft());
+}
+
+const FrameShape* frameOf(const Picture& picture, const raft::NodeId& node)
+{
+    return firstShape(picture.frames,
+                      [&](const FrameShape& each) { return std::ranges::count(each.label.nodes, node) > 0; });
+}
+
+const PairShape* pairOf(const Picture& picture, const raft::NodeId& one, const raft::NodeId& other)
+{
+    const std::pair<const FrameShape*, const FrameShape*> ends =
+        std::minmax({frameOf(picture, one), frameOf(picture, other)});
+    return firstShape(picture.pairs, [&](const PairShape& each) {
+        return ends == std::pair(&picture.frames[each.label.one], &picture.frames[each.label.other]);
+    });
 }
 
 const FrameShape* frameAt(const Picture& picture, QPointF point)
 {
-    // A title that has no room in its own frame reaches into another.
-    auto found = std::ranges::find_if(picture.frames,
-                                      [&](const FrameShape& each) { return each.room.contains(point); });
-    if (found == picture.frames.end())
-        found = std::ranges::find_if(picture.frames, [&](const FrameShape& each) {
-            return each.sector.containsPoint(point, Qt::OddEvenFill);
-        });
-    return found != picture.frames.end() && picture.isInView(point, 0) ? &*found : nullptr;
+    return firstShape(picture.frames, [&](const FrameShape& each) { return each.box.contains(point); });
 }
 
 const PairShape* pairAt(const Picture& picture, QPointF point)
 {
-    const auto found =
-        std::ranges::find_if(picture.pairs, [&](const PairShape& each) { return each.room.contains(point); });
-    return found != picture.pairs.end() ? &*found : nullptr;
+    return firstShape(picture.pairs, [&](const PairShape& each) { return each.room.contains(point); });
 }
 
 } // namespace ui::picture

@@ -3,19 +3,20 @@
 
 #include "ui/cluster/picture.h"
 
-#include <QPainterPath>
-
-// Data centers divide the picture like a cake, so that the nodes keep their ring, their size and their words.
+// The boxes of the data centers, and the line between each two of them.
 namespace ui::picture {
 
-void addFrames(Picture& picture, const raft::trace::ClusterState& state, const Look& look);
-void outlineFrames(Picture& picture); // once the nodes have their places
+inline constexpr double boxCorner = 10;
 
-QPainterPath regionOf(const FrameShape& frame, const Picture& picture);
-std::vector<QLineF> bordersBetween(const PairShape& pair,
-                                   const Picture& picture); // none unless they are neighbors
+void addFrames(Picture& picture, const scene::Scene& scene);
+void outlineFrames(Picture& picture, const std::vector<QRectF>& boxes);
+
+QLineF lineBetween(const QRectF& one, const QRectF& other); // from border to border
+bool crosses(const QLineF& line, const QRectF& rect);
 
 // Null if there is none.
+const FrameShape* frameOf(const Picture& picture, const raft::NodeId& node);
+const PairShape* pairOf(const Picture& picture, const raft::NodeId& one, const raft::NodeId& other);
 const FrameShape* frameAt(const Picture& picture, QPointF point);
 const PairShape* pairAt(const Picture& picture, QPointF point);
 

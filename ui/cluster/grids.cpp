@@ -59,20 +59,6 @@ Rows bestRows(std::size_t nodes, QSizeF room, const Letters& letters, double& ra
     return best;
 }
 
-void putInRows(Placement& placement, const Rows& rows, const QRectF& room)
-{
-    const double across = room.width() / static_cast<double>(rows.columns);
-    const double down = room.height() / static_cast<double>(rows.lengths.size());
-    const double above = placement.radius * crownReach, below = placement.radius * labelGap + heightBelow(placement);
-    std::size_t next = 0;
-    for (std::size_t row = 0; row < rows.lengths.size(); ++row) {
-        const double top = room.top() + down * static_cast<double>(row) + (down - above - below) / 2;
-        const double left = room.center().x() - across * static_cast<double>(rows.lengths[row]) / 2;
-        for (std::size_t column = 0; column < rows.lengths[row]; ++column)
-            placement.centers[next++] = QPointF(left + across * (static_cast<double>(column) + 0.5), top + above);
-    }
-}
-
 // Words are worth a smaller node, down to this size.
 double leastRadius(const Letters& letters)
 {
@@ -81,21 +67,44 @@ double leastRadius(const Letters& letters)
 
 } // namespace
 
-Placement placeInGrid(std::size_t nodes, QSizeF size, double scale)
+double radiusInRows(std::size_t nodes, QSizeF room, const Letters& letters)
+{
+    double radius = 0;
+    bestRows(nodes, room, letters, radius);
+    return radius;
+}
+
+std::vector<QPointF> centersInRows(std::size_t nodes, const QRectF& room, const Placement& placement)
+{
+    double largest = 0;
+    const Rows rows = bestRows(nodes, room.size(), placement, largest);
+    const double across = room.width() / static_cast<double>(rows.columns);
+    const double down = room.height() / static_cast<double>(rows.lengths.size());
+    const double above = placement.radius * crownReach, below = placement.radius * labelGap + heightBelow(placement);
+    std::vector<QPointF> centers;
+    for (std::size_t row = 0; row < rows.lengths.size(); ++row) {
+        const double top = room.top() + down * static_cast<double>(row) + (down - above - below) / 2;
+        const double left = room.center().x() - across * static_cast<double>(rows.lengths[row]) / 2;
+        for (std::size_t column = 0; column < rows.lengths[row]; ++column)
+            centers.emplace_back(left + across * (static_cast<double>(column) + 0.5), top + above);
+    }
+    return centers;
+}
+
+Placement placeInGrid(std::size_t nodes, QSizeF size, double scale, bool hasRows)
 {
     Placement placement;
     const QRectF room = QRectF(QPointF(), size).adjusted(margin, margin / 2, -margin, -margin / 2);
     placement.centers.resize(nodes);
     placement.sides.assign(nodes, LabelSide::Below);
     placement.middle = room.center();
-    for (const Letters& letters : choicesOfLetters(nodes, scale)) {
+    for (const Letters& letters : choicesOfLetters(nodes, scale, hasRows)) {
         static_cast<Letters&>(placement) = letters;
-        double radius = 0;
-        const Rows rows = bestRows(nodes, room.size(), placement, radius);
+        const double radius = radiusInRows(nodes, room.size(), placement);
         if (radius < leastRadius(letters))
             continue;
         placement.radius = std::clamp(radius, 5.0, largestRadius * std::sqrt(scale));
-        putInRows(placement, rows, room);
+        placement.centers = centersInRows(nodes, room, placement);
         break;
     }
     return placement;

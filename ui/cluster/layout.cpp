@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/layout.h"
 
+#include "ui/cluster/picture.h"
+
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace ui::picture {
 
@@ -71,10 +74,10 @@ std::size_t layWords(Placement& placement, const QRectF& view, bool isWhole)
 }
 
 // As much as has room: what stands too close for words has none, and the closer one looks, the more there is to read.
-void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool isWhole)
+void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool isWhole, bool hasRows)
 {
     const std::size_t allowed = isFree ? placement.centers.size() / 4 : 0; // a person may put two nodes close together
-    std::vector<Letters> choices = choicesOfLetters(placement.centers.size(), scale);
+    std::vector<Letters> choices = choicesOfLetters(placement.centers.size(), scale, hasRows);
     if (placement.radius >= contentsFrom * std::sqrt(scale))
         choices.insert(choices.begin(), lettersOf(Lettering::Contents, scale));
     placement.shifts.clear();
@@ -85,12 +88,30 @@ void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool
     }
 }
 
-Placement unzoomed(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool areLogsInView)
+// The search takes longer than drawing a frame, and its answer rarely changes.
+const Placement& searched(const ClusterState& state, Arrangement arrangement, QSizeF size, double scale, bool hasRows)
+{
+    constexpr std::size_t mostAnswers = 16;
+    const std::size_t nodes = state.nodes.size();
+    const bool hasBoxes = arrangement == Arrangement::Ring && !state.dataCenters.isEmpty() && nodes > 0;
+    const std::vector<std::size_t> boxes = hasBoxes ? orderOf(state, arrangement) : std::vector<std::size_t>();
+    const std::tuple key(nodes, boxes, arrangement, size.width(), size.height(), scale, hasRows);
+    thread_local std::map<std::remove_const_t<decltype(key)>, Placement> known;
+    if (const auto found = known.find(key); found != known.end())
+        return found->second;
+    if (known.size() >= mostAnswers)
+        known.clear();
+    if (hasBoxes)
+        return known[key] = placeInBoxes(boxes, size, scale, hasRows);
+    if (arrangement == Arrangement::Grid)
+        return known[key] = placeInGrid(nodes, size, scale, hasRows);
+    return known[key] = placeOnRing(nodes, size, scale, nodes <= mostLabelledOnRing, hasRows);
+}
+
+Placement unzoomed(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool hasRows)
 {
     const std::size_t nodes = state.nodes.size();
-    if (layout.arrangement == Arrangement::Grid)
-        return placeInGrid(nodes, size, scale);
-    Placement placement = placeOnRing(nodes, size, scale, nodes <= mostLabelledOnRing, areLogsInView);
+    Placement placement = searched(state, layout.arrangement, size, scale, hasRows);
     if (layout.arrangement == Arrangement::Free) {
         for (std::size_t i = 0; i < nodes; ++i) {
             for (const auto& [id, share] : layout.moved) {
@@ -128,17 +149,19 @@ QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
     return {};
 }
 
-Placement place(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool areLogsInView)
+Placement place(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool hasRows)
 {
-    Placement placement = unzoomed(state, layout, size, scale, areLogsInView);
+    Placement placement = unzoomed(state, layout, size, scale, hasRows);
     const Camera& camera = layout.camera;
     if (camera.isFit() && layout.arrangement != Arrangement::Free)
         return placement;
     for (QPointF& center : placement.centers)
         center = camera.toView(center, size);
+    for (QRectF& box : placement.boxes)
+        box = {camera.toView(box.topLeft(), size), camera.toView(box.bottomRight(), size)};
     placement.middle = camera.toView(placement.middle, size);
     placement.radius = std::min(placement.radius * camera.zoom, std::max(placement.radius, largestNearby * std::sqrt(scale)));
-    fitWords(placement, size, scale, layout.arrangement == Arrangement::Free, camera.isFit());
+    fitWords(placement, size, scale, layout.arrangement == Arrangement::Free, camera.isFit(), hasRows);
     return placement;
 }
 

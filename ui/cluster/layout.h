@@ -23,7 +23,7 @@ struct Layout {
 
 // Where the nodes of the state stand in the view, with as many words as have room there.
 Placement place(const raft::trace::ClusterState& state, const Layout& layout, QSizeF size, double scale,
-                bool areLogsInView);
+                bool hasRows);
 
 // The room for all of a node's words.
 QRectF wordsOf(QPointF center, double radius, LabelSide side, const Letters& letters);

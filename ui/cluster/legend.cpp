@@ -122,6 +122,7 @@ void drawSideSample(QPainter& painter, const Theme& theme)
     picture::SideShape side;
     QPainterPath outline;
     outline.addRoundedRect(QRectF(-12, -7, 24, 14), 7, 7);
+    side.hasMajority = false;
     side.hull = outline.toFillPolygon();
     ClusterPainter(theme).drawSide(painter, side);
 }

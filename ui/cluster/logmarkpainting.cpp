@@ -20,7 +20,7 @@ QRectF ClusterPainter::boundsOfCommit(const NodeShape& node)
     return node.commit.cells.isEmpty() ? QRectF() : node.commit.cells.adjusted(-5, -5, 5, 5);
 }
 
-void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, const Picture& picture)
+void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node)
 {
     if (!node.commit.cells.isEmpty() && isExposed(boundsOfCommit(node))) {
         painter.setOpacity(node.commit.strength);
@@ -35,7 +35,6 @@ void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, cons
         painter.setOpacity(node.overwriteStrength);
         for (const Cell& cell : node.overwritten)
             drawOverwritten(painter, cell, node.showsTerm);
-        drawFitted(painter, {node.removedWord, node.removedRoom}, picture.typeScale);
     }
     painter.setOpacity(1);
     for (Cell cell : node.landing) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/logmarks.h"
 
-#include "ui/cluster/ruler.h"
 #include "ui/cluster/smalllog.h"
 
 #include <QLineF>
@@ -12,18 +11,14 @@ namespace ui::picture {
 
 namespace {
 
-// They stand below the log, with a word beside them, and as near to the place that they had as the room allows.
+// They stand below the log, as near to the place that they had as the room allows.
 void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Letters& letters)
 {
     if (overwrite.entries.empty() || letters.notes == 0)
         return;
     const raft::Index first = overwrite.entries.front().first;
-    node.removedWord = scene::removedWord(!node.log.empty() && node.log.back().index >= first);
-    const double wordWidth = sizeOfWords(node.removedWord, FontRole::Caption, letters.scale).width();
     const double pitch = letters.cellWidth + letters.gap();
-    const double space = 4 * letters.scale;
-    const auto fitting =
-        static_cast<std::size_t>(std::max(1.0, (node.room.width() - wordWidth - space) / pitch));
+    const auto fitting = static_cast<std::size_t>(std::max(1.0, node.room.width() / pitch));
     const std::size_t count = std::min(overwrite.entries.size(), fitting);
     const double width = static_cast<double>(count) * pitch - letters.gap();
 
@@ -31,13 +26,8 @@ void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Le
     const double wanted = place != node.log.end() ? place->rect.left()
         : node.logRect.isNull()                   ? leftIn(node, width)
                                                   : node.logRect.right() + letters.gap();
-    const bool isWordLeft = node.side == LabelSide::Left || node.side == LabelSide::BelowLeft;
-    const double leftmost = node.room.left() + (isWordLeft ? wordWidth + space : 0);
-    const double rightmost = node.room.right() - width - (isWordLeft ? 0 : wordWidth + space);
-    QRectF rect(std::max(leftmost, std::min(wanted, rightmost)),
+    QRectF rect(std::max(node.room.left(), std::min(wanted, node.room.right() - width)),
                 node.room.top() + letters.head() + belowLog * letters.scale, letters.cellWidth, letters.cell);
-    node.removedRoom = {isWordLeft ? rect.left() - space - wordWidth : rect.left() + width + space,
-                        rect.top(), wordWidth, rect.height()};
     for (std::size_t i = 0; i < count; ++i) {
         const auto& [index, entry] = overwrite.entries[i];
         node.overwritten.push_back({.index = index,
@@ -64,8 +54,6 @@ void addLogNews(NodeShape& node, const scene::LogNews& news, const Letters& lett
         if (cell.committed && cell.index >= commit->second.first && cell.index <= commit->second.last)
             node.commit.cells |= cell.rect;
     }
-    node.commit.last = commit->second.last;
-    node.commit.isDecision = commit->second.isDecision;
     node.commit.strength = commit->second.strength;
 }
 

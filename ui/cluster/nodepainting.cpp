@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/placement.h"
+#include "ui/theme/crown.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -145,7 +146,7 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
     const quint64 key = (node.term.value() << 28U) | (static_cast<quint64>(std::lround(node.radius * 4)) << 9U) | (quarter(node.center.x()) << 7U)
                         | (quarter(node.center.y()) << 5U) | (static_cast<quint64>(node.role) << 2U) | (node.up ? 2U : 0U) | (node.paused ? 1U : 0U)
                         | (node.voter ? 0U : quint64{1} << 62U) | (node.isTermKnown ? 0U : quint64{1} << 61U)
-                        | (node.showsTerm ? 0U : quint64{1} << 60U) | (node.hasRingButton ? quint64{1} << 59U : 0U)
+                        | (node.showsTerm ? 0U : quint64{1} << 60U) | (node.hasRingButton && node.showsRingButton ? quint64{1} << 59U : 0U)
                         | (node.isRingHovered ? quint64{1} << 58U : 0U);
     const double reach = std::ceil(node.radius * 1.25) + 1;
     const QPointF corner(std::floor(node.center.x()) - reach, std::floor(node.center.y()) - reach);
@@ -230,7 +231,7 @@ void ClusterPainter::drawTrack(QPainter& painter, const NodeShape& node) const
     const double r = node.radius * 1.06;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(m_theme.color(ColorRole::Track), std::max(2.0, node.radius * 0.085)));
-    if (!node.hasRingButton)
+    if (!node.hasRingButton || !node.showsRingButton)
         painter.drawEllipse(node.center, r, r);
 }
 
@@ -252,7 +253,7 @@ void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node, Stamps*
 // A ring of dots cannot be mistaken for a timer that is full. The sign at its top shows that it can be clicked.
 void ClusterPainter::drawRingButton(QPainter& painter, const NodeShape& node) const
 {
-    if (!node.hasRingButton)
+    if (!node.hasRingButton || !node.showsRingButton)
         return;
     const double r = node.radius * 1.06;
     const double width = std::max(2.0, node.radius * 0.085);
@@ -349,14 +350,9 @@ void ClusterPainter::drawCrowns(QPainter& painter, const Picture& picture)
 
 void ClusterPainter::drawCrownAt(QPainter& painter, QPointF base, double radius, const QColor& color, bool filled) const
 {
-    const double w = radius * 0.66, h = radius * 0.4;
-    QPolygonF crown;
-    crown << base + QPointF(-w / 2, 0) << base + QPointF(-w * 0.58, -h * 0.82) << base + QPointF(-w * 0.24, -h * 0.38)
-          << base + QPointF(0, -h) << base + QPointF(w * 0.24, -h * 0.38) << base + QPointF(w * 0.58, -h * 0.82)
-          << base + QPointF(w / 2, 0);
     painter.setPen(QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(filled ? QBrush(color) : QBrush(m_theme.color(ColorRole::Canvas)));
-    painter.drawPolygon(crown);
+    painter.drawPolygon(crownOn(base, QSizeF(0.66, 0.4) * radius));
 }
 
 // A snapshot that arrives: how much of it is here.

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
-// The lines of text beside a node: its name and role above its log, and notes below it.
+// The lines of text beside a node: its name and role above its log, and its ballot below it.
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/ruler.h"
 #include "ui/cluster/smalllog.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace ui::picture {
 
@@ -39,36 +38,14 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
                          FontRole::Small,
                          node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted});
 
-    if (!node.overwritten.empty()) // They have the room of the notes.
-        return lines;
-    const bool hasCommitted = node.commit.isDecision && !node.commit.cells.isEmpty();
-    double top = node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
-    int left = notes;
-    const auto addLine = [&](const QString& words, FontRole font, ColorRole color) {
-        if (words.isEmpty() || left == 0)
-            return;
-        const double width = std::min(node.room.width(), widthOf(words, font));
-        lines.push_back({words, {leftIn(node, width), top, width, noteHeight * typeScale}, font, color});
-        top += noteHeight * typeScale;
-        --left;
-    };
-    // Words that would have to shrink much are broken near their middle, if two lines are left.
-    constexpr double mildSqueeze = 0.85;
-    const auto add = [&](const QString& words, FontRole font, ColorRole color) {
-        const bool wraps = left > 1 && widthOf(words, font) * mildSqueeze > node.room.width();
-        const qsizetype at = wraps ? words.lastIndexOf(u' ', words.size() * 2 / 3) : -1;
-        if (at > 0)
-            addLine(words.first(at), font, color);
-        addLine(words.sliced(at + 1), font, color);
-    };
-    add(node.words.vote, FontRole::SmallStrong, ColorRole::Text);
-    for (const QString& line : QString(node.words.denial).split(u'\n'))
-        add(line, FontRole::Caption, ColorRole::Text);
-    add(node.words.note, FontRole::SmallStrong, ColorRole::Accent);
-    const QString committed =
-        hasCommitted ? QStringLiteral("✓ commitIndex ") + text::of(node.commit.last) : QString();
-    if (widthOf(committed, FontRole::SmallStrong) * mildSqueeze <= node.room.width())
-        add(committed, FontRole::SmallStrong, ColorRole::Good);
+    if (const QString ballot = node.words.ballot; !ballot.isEmpty() && node.overwritten.empty()) {
+        const double top =
+            node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
+        const double width = std::min(node.room.width(), widthOf(ballot, FontRole::Small));
+        if (const QRectF room(leftIn(node, width), top, width, noteHeight * typeScale);
+            room.bottom() <= node.room.bottom() + 1)
+            lines.push_back({ballot, room, FontRole::Small});
+    }
     return lines;
 }
 
@@ -76,7 +53,7 @@ QRectF Picture::wordsOf(const NodeShape& node) const
 {
     if (!labelled)
         return node.label;
-    QRectF used = node.logRect | node.removedRoom;
+    QRectF used = node.logRect;
     for (const Words& line : linesOf(node))
         used |= line.room;
     for (const Cell& cell : node.overwritten)

@@ -10,6 +10,7 @@
 #include "ui/cluster/clients.h"
 #include "ui/cluster/frames.h"
 #include "ui/cluster/logmarks.h"
+#include "ui/cluster/nodenotes.h"
 #include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
@@ -109,6 +110,7 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
         spreadVotes(shape, picture.middle);
 }
 
+// Between two data centers, their line stands for all links, except those that differ from the others.
 void addLinks(Picture& picture, const ClusterState& state, const Look& look)
 {
     const bool mesh = look.allLinks && picture.nodes.size() <= mostMeshed;
@@ -125,15 +127,20 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
             const bool leads = leader && (from.id == leader->id || to.id == leader->id);
             if (isWhole && !mesh && !leads)
                 continue;
+            if (const PairShape* pair = pairOf(picture, from.id, to.id); pair && pair->label.isEven)
+                continue;
             const raft::index::LinkEffect effect = faults.effectOn(from.id, to.id);
+            if (!effect.isTargeted && effect.stoppedBy == nullptr && frameOf(picture, from.id) != frameOf(picture, to.id))
+                continue;
             if (!mesh && !leads && !effect.isTargeted)
                 continue;
             LinkShape link = linkBetween(from, to);
             link.cut = effect.state == LinkState::Blocked;
             link.held = effect.state == LinkState::Held;
             link.impaired = effect.isTargeted && !link.cut && !link.held;
-            if (!isWhole)
-                link.isOneWay = link.cut != (faults.effectOn(to.id, from.id).state == LinkState::Blocked);
+            const raft::index::LinkEffect back = isWhole ? effect : faults.effectOn(to.id, from.id);
+            link.isOneWay = link.cut != (back.state == LinkState::Blocked);
+            link.isTwoWay = back.state == effect.state && back.isTargeted == effect.isTargeted;
             picture.links.push_back(link);
         }
     }
@@ -149,6 +156,15 @@ bool Picture::isInView(QPointF point, double reach) const
 QPointF LinkShape::at(double s) const
 {
     return start * ((1 - s) * (1 - s)) + control * (2 * s * (1 - s)) + end * (s * s);
+}
+
+LinkShape LinkShape::centered() const
+{
+    LinkShape link = *this;
+    for (QPointF* point : {&link.start, &link.control, &link.end})
+        *point -= aside;
+    link.aside = {};
+    return link;
 }
 
 QPointF LinkShape::middle() const
@@ -171,13 +187,10 @@ LinkShape linkBetween(const NodeShape& from, const NodeShape& to)
     const double length = std::max(1.0, lengthOf(way));
     const QPointF along = way / length;
     const QPointF across(-along.y(), along.x()); // to the right of the flight, so that each direction has its lane
-    // Between nodes that stand close the lanes are flat: else the two would be a small circle.
-    const double free = std::max(0.0, length - 1.12 * (from.radius + to.radius));
-    const double bend = std::min(std::min(length * 0.045, 20.0) + from.radius * 0.08, free * 0.12);
-    const double lane = std::min(from.radius * 0.16, free * 0.1);
-    link.start = from.center + along * (from.radius * 1.12) + across * lane;
-    link.end = to.center - along * (to.radius * 1.12) + across * lane;
-    link.control = (link.start + link.end) / 2 + across * bend;
+    link.aside = across * std::max(2.0, from.radius * 0.16);
+    link.start = from.center + along * (from.radius * 1.12) + link.aside;
+    link.end = to.center - along * (to.radius * 1.12) + link.aside;
+    link.control = (link.start + link.end) / 2;
     return link;
 }
 
@@ -220,7 +233,7 @@ NodeId Picture::ringButtonAt(QPointF point) const
 Subject Picture::subjectAt(QPointF point) const
 {
     constexpr double packetReach = 9;
-    constexpr double linkReach = 6;
+    const double linkReach = 6 + radius * 0.16; // The line between two lanes belongs to them too.
     const PacketShape* nearest = nullptr;
     double best = packetReach;
     for (const PacketShape& packet : packets) {
@@ -244,29 +257,19 @@ Subject Picture::subjectAt(QPointF point) const
         if (n.room.contains(point) && wordsOf(n).contains(point))
             return NodeRef{n.id};
     }
-    for (const LinkShape& link : links) {
-        for (double s = 0.04; s < 1; s += 0.04) {
-            if (lengthOf(link.at(s) - point) <= linkReach)
-                return LinkRef{link.from, link.to};
+    Subject found;
+    best = linkReach;
+    const auto tryLane = [&](const LinkShape& lane) {
+        const QPointF way = lane.end - lane.start;
+        const double share = QPointF::dotProduct(point - lane.start, way) / std::max(1.0, QPointF::dotProduct(way, way));
+        if (const double d = lengthOf(lane.at(std::clamp(share, 0.0, 1.0)) - point); d < best) {
+            best = d;
+            found = LinkRef{lane.from, lane.to};
         }
-    }
-    for (const FlowShape& flow : flows) {
-        for (double s = 0.04; s < 1; s += 0.04) {
-            if (lengthOf(flow.lane.at(s) - point) <= linkReach)
-                return LinkRef{flow.from, flow.to};
-        }
-    }
-    return std::monostate{};
-}
-
-// Lanes lie to the right of the flight: below of one to the right, above of one to the left.
-QRectF roomForLoss(const PacketShape& packet, QSizeF words, double gap)
-{
-    const double angle = packet.bearing * std::numbers::pi / 180.0;
-    constexpr double upright = 0.02; // then left and right decide
-    const bool isBelow = std::abs(std::cos(angle)) > upright ? std::cos(angle) > 0 : std::sin(angle) > 0;
-    const double top = isBelow ? packet.center.y() + gap : packet.center.y() - gap - words.height();
-    return {packet.center.x() - words.width() / 2, top, words.width(), words.height()};
+    };
+    std::ranges::for_each(links, tryLane);
+    std::ranges::for_each(flows, tryLane, &FlowShape::lane);
+    return found;
 }
 
 QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale)
@@ -277,7 +280,7 @@ QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale)
         const QPointF at = shape.center + QPointF(shape.side == LabelSide::Left ? -across : across, 0);
         return {at.x() - room.width() / 2, at.y() - room.height() / 2, room.width(), room.height()};
     }
-    QPointF way = picture.arrangement == Arrangement::Ring ? shape.center - picture.middle : QPointF(0, 1);
+    QPointF way = picture.arrangement == Arrangement::Ring && picture.frames.empty() ? shape.center - picture.middle : QPointF(0, 1);
     way /= std::max(1e-6, lengthOf(way));
     const bool isCrowned = ((shape.up && shape.role == Role::Leader) || shape.isCampaigning()) && way.y() < -0.5; // the crown or the flag stands where the name would
     const QPointF at = shape.center + way * (shape.radius * (isCrowned ? crownReach : labelGap) + 10 * scale);
@@ -303,46 +306,44 @@ void addNodes(Picture& picture, const ClusterState& state, const Look& look)
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
         });
         shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !raft::index::canCommit(state, node);
-        shape.words = scene::labelOf(node, state, {look.roles, look.votes, shape.lacksMajority});
+        shape.words = scene::labelOf(node, state, {look.roles, shape.lacksMajority});
         picture.nodes.push_back(std::move(shape));
     }
 }
 
-void addNotices(Picture& picture, const ClusterState& state, const Look& look)
-{
-    const auto add = [&picture](Notice::Kind kind, const QString& words) {
-        if (!words.isEmpty())
-            picture.notices.push_back({kind, words});
-    };
-    add(Notice::Kind::Violation, scene::violationNotice(state));
-    constexpr std::size_t mostNamed = 2; // A long list would fill the picture, and the panel Rules has it.
-    add(Notice::Kind::RulesOff, rules::deviations(rulesets::neededRulesOff(state), mostNamed));
-    add(Notice::Kind::Members, scene::jointNotice(state, look.progress));
-    for (const QString& badge : look.wordedBadges ? *look.wordedBadges : look.badges ? rulesets::badges(state) : QStringList())
-        add(Notice::Kind::Neutral, badge);
-    if (std::any_of(picture.nodes.begin(), picture.nodes.end(), [](const NodeShape& node) { return !node.isDiskKnown; }))
-        add(Notice::Kind::Neutral, QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown"));
-}
-
 // The nodes leave a band at the top free, unless the user has chosen their places or the view.
-Placement placeNodes(const ClusterState& state, const Look& look, const std::vector<Side>& sides, double band)
+Placement placeNodes(const ClusterState& own, const Look& look, double band)
 {
+    const ClusterState& state = look.model ? *look.model : own;
     const Arrangement arrangement = look.layout.arrangement;
-    const QPointF down(0, look.layout.camera.isFit() && arrangement != Arrangement::Free ? band : 0);
-    Placement placement = place(state, look.layout, look.size - QSizeF(0, down.y()), look.scale, look.areLogsInView);
+    const QPointF down(0, look.layout.camera.isFit() && arrangement != Arrangement::Free ? std::max(band, look.leastBand) : 0);
+    Placement placement = place(state, look.layout, look.size - QSizeF(0, down.y()), look.scale, look.hasRows);
     for (QPointF& center : placement.centers)
         center += down;
+    for (QRectF& box : placement.boxes)
+        box.translate(down);
     placement.middle += down;
-    if ((!sides.empty() || !state.dataCenters.isEmpty()) && (arrangement == Arrangement::Ring || arrangement == Arrangement::Grid)) {
+    if (!state.faults.empty() && placement.boxes.empty() && arrangement != Arrangement::Free) {
         const Placement usual = placement;
         placement.shifts.resize(state.nodes.size());
-        for (std::size_t i = 0; const std::size_t at : placesFor(state, sides, arrangement == Arrangement::Ring)) {
+        for (std::size_t i = 0; const std::size_t at : orderOf(state, arrangement)) {
             placement.centers[i] = usual.centers[at];
             placement.shifts[i] = usual.shiftOf(at);
             placement.sides[i++] = usual.sides[at];
         }
     }
     return placement;
+}
+
+void addFocusLink(Picture& picture, const ClusterState& state, const scene::Scene& scene)
+{
+    const bool isOfPacket = scene.focus.packet.has_value();
+    if (!isOfPacket && !scene.strip)
+        return;
+    const NodeShape* from = picture.node(isOfPacket ? scene.focus.from : scene.strip->request.from);
+    const NodeShape* to = picture.node(isOfPacket ? scene.focus.to : scene.strip->request.to);
+    if (from && to && from != to && !state.isCut(from->id, to->id))
+        picture.focusLink = FocusLink{linkBetween(*from, *to).centered(), from->term};
 }
 
 void putNodes(Picture& picture, const Placement& placement, const Look& look)
@@ -353,7 +354,6 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
     picture.roles = placement.roles;
     picture.contents = placement.contents;
     picture.typeScale = placement.scale;
-    picture.notes = placement.notes;
     for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
         NodeShape& shape = picture.nodes[i];
         shape.center = placement.centers[i];
@@ -364,6 +364,7 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
         if (placement.labelled)
             shape.label.setHeight(placement.labelHeight);
     }
+    outlineFrames(picture, placement.boxes);
     outlineSides(picture);
 }
 
@@ -390,31 +391,55 @@ void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters&
 
 } // namespace
 
+std::vector<std::size_t> orderOf(const ClusterState& state, Arrangement arrangement)
+{
+    if (arrangement != Arrangement::Ring || state.dataCenters.isEmpty())
+        return placesFor(sidesOf(state), state.nodes.size(), arrangement == Arrangement::Ring);
+    const std::vector<DataCenter> frames = scene::framesOf(state);
+    std::vector<std::size_t> order;
+    for (const NodeState& node : state.nodes)
+        order.push_back(static_cast<std::size_t>(std::ranges::find_if(frames, [&](const DataCenter& frame) { return frame.has(node.id); }) - frames.begin()));
+    return order;
+}
+
+scene::Scene sceneOf(const ClusterState& state, const Look& look)
+{
+    constexpr std::size_t mostNamed = 2; // A long list would fill the picture, and the panel Rules has it.
+    scene::Viewing viewing = look;
+    viewing.client = look.client && look.show.clients;
+    viewing.rulesOff = rules::deviations(rulesets::neededRulesOff(state), mostNamed);
+    QStringList remarks = look.wordedBadges ? *look.wordedBadges : look.badges ? rulesets::badges(state) : QStringList();
+    if (std::ranges::any_of(state.nodes, [](const NodeState& node) { return node.disk.id == trace::unknownDisk; }))
+        remarks << QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown");
+    viewing.remark = remarks.join(u'\n').toStdString();
+    return scene::sceneOf(state, viewing);
+}
+
 Picture build(const ClusterState& state, const Look& look)
 {
+    const scene::Scene scene = sceneOf(state, look);
     Picture picture;
     picture.size = look.size;
     picture.arrangement = look.layout.arrangement;
     if (const NodeState* leader = state.leader(); leader && leader->transfer && leader->transfer->isUnderWay())
         picture.transfer = TransferMark{leader->id, leader->transfer->to, leader->transfer->what == TransferChanged::What::TimeoutNow};
-    const std::vector<Side> sides = sidesOf(state);
     addNodes(picture, state, look);
-    addNotices(picture, state, look);
-    addSides(picture, state, sides);
-    addFrames(picture, state, look);
-    addRequests(picture, state, look);
+    for (const scene::Notice& notice : scene.notices)
+        picture.notices.push_back({notice.kind, notice.words});
+    addFrames(picture, scene);
+    addSides(picture, scene);
+    addRequests(picture, state, scene, look);
 
-    Placement placement = placeNodes(state, look, sides, 0);
+    Placement placement = placeNodes(state, look, 0);
     picture.cardScale = placement.scale;
     putNodes(picture, placement, look);
-    outlineFrames(picture);
     Cards cards(picture, look);
     while (!cards.place(picture)) {
-        placement = placeNodes(state, look, sides, cards.band());
+        placement = placeNodes(state, look, cards.band());
         putNodes(picture, placement, look);
-        outlineFrames(picture);
     }
     cards.putInto(picture);
+    picture.band = cards.band();
     if (look.way < 1) { // The cards already stand where they will stay.
         for (std::size_t i = 0; i < state.nodes.size(); ++i)
             placement.centers[i] = onTheWay(look, state.nodes[i].id, placement.centers[i]);
@@ -424,9 +449,11 @@ Picture build(const ClusterState& state, const Look& look)
 
     addLogsAndVotes(picture, state, placement, look);
     placeWhyLink(picture, look.whyLink);
+    addNodeNotes(picture, scene);
     addLinks(picture, state, look);
+    addFocusLink(picture, state, scene);
     addWalls(picture);
-    addTraffic(picture, state, look);
+    addTraffic(picture, state, scene, look);
     addArrows(picture);
     return picture;
 }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/narration/datacenterwords.h"
+#include "raftcore/analysis/narration/scenelabels.h"
 #include "raftcore/consensus/packetid.h"
-#include "raftcore/analysis/narration/lognews.h"
-#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/analysis/why/selection.h"
 #include "ui/cluster/layout.h"
@@ -60,8 +58,6 @@ struct Stretch { // entries of the small log that are not shown one by one
 
 struct CommitMark { // around the entries that a node has just committed
     QRectF cells;   // empty if there are none
-    raft::Index last;
-    bool isDecision = false;
     double strength = 0;
     friend bool operator==(const CommitMark&, const CommitMark&) = default;
 };
@@ -83,9 +79,12 @@ struct NodeShape {
     bool member = true;              // of the configuration that counts now …
     bool voter = true;               // … with a vote, as far as it knows itself
     scene::NodeLabel words;
+    QString note;                    // while it is in focus …
+    QRectF noteRoom;                 // … in this room
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed
     std::optional<raft::Duration> timerRest; // the same as cluster time
     bool hasRingButton = false;      // in place of the timer (scene::hasRingButton)
+    bool showsRingButton = true;     // A lesson hides it until the node is pointed at.
     bool isRingHovered = false;
     std::vector<VoteMark> votes;     // while a candidate
     std::vector<Cell> log;           // the last entries (scene::stripOf) …
@@ -93,8 +92,6 @@ struct NodeShape {
     std::vector<Cell> landing;       // on their way from a message into the log
     std::vector<Cell> overwritten;   // a moment ago; they stand below the log
     double overwriteStrength = 0;
-    QString removedWord;             // beside them …
-    QRectF removedRoom;              // … in this room
     CommitMark commit;
     std::optional<double> received;  // of a snapshot that arrives: the share that is here
     std::size_t pendingWrites = 0;
@@ -109,13 +106,16 @@ struct NodeShape {
 
 struct LinkShape { // one direction
     raft::NodeId from, to;
-    QPointF start, control, end; // a quadratic curve from rim to rim
+    QPointF start, control, end; // a quadratic curve from rim to rim; only the clients' lines bend
+    QPointF aside;               // from the line between the two nodes to this lane
+    bool isTwoWay = false;       // The opposite direction looks the same, so one line stands for both.
     bool cut = false;
     bool held = false;
     bool impaired = false; // a fault on this link drops or delays some of its packets
     double barrier = 0.5; // share of the way at which the wall or the gate stands
     bool walled = false;  // it leads from one side of a partition to another, and is not drawn
     bool isOneWay = false; // only this direction, or only the opposite one, is blocked
+    LinkShape centered() const; // on the line between the two nodes
     QPointF middle() const;
     QPointF at(double share) const;
     double bearing(double share) const; // degrees, clockwise from the right
@@ -132,17 +132,15 @@ struct PacketShape {
     QPointF center;
     double bearing = 0;   // of its flight, degrees
     Fate fate = Fate::InFlight;
-    std::optional<raft::LossCause> cause;
     double fade = 1;      // 1 = here, falling to 0 when it has ended
     bool isCopy = false;
     bool faint = false;   // heartbeats and their answers
-    bool isNamed = false; // it is slow enough to carry a label
-    std::shared_ptr<const raft::Message> msg; // where it is to be read: from near, and of those shown apart
+    std::shared_ptr<const raft::Message> msg; // of the one whose fields are shown
     QSizeF size{0, 0};    // of a large one; a dot has none
     std::vector<Cell> cargo; // the entries that a large one carries, around (0, 0)
     std::size_t moreCargo = 0;
-    QString name;         // where it may be named
-    QPolygonF trail;      // the way that a named one has come
+    QString name;         // or why it was lost; most packets have none
+    double flown = 0;     // the length of its way so far, if it has a tail
     friend bool operator==(const PacketShape&, const PacketShape&) = default;
 };
 
@@ -155,7 +153,6 @@ struct FlowShape {
     std::size_t count = 0;  // all of them: on their way, arrived and lost in the span of the picture …
     std::size_t underway = 0, lost = 0; // … of these
     LinkShape lane;
-    int place = 0;          // among the flows of its lane, for its count
     friend bool operator==(const FlowShape&, const FlowShape&) = default;
 };
 
@@ -170,14 +167,15 @@ struct RibbonShape {
     friend bool operator==(const RibbonShape&, const RibbonShape&) = default;
 };
 
-struct SideShape { // one side of a partition
-    std::vector<raft::NodeId> nodes;
+struct SideShape { // one side of a partition, or its part in one data center
+    std::vector<raft::NodeId> nodes; // of the whole side
+    std::vector<raft::NodeId> enclosed;
     QList<QPointF> centers;
     double reach = 0;         // from a center to the border
     QPolygonF hull;           // around all of them
     QList<QPointF> strangers; // other nodes that stand inside the hull
     QString label;            // "majority, 3 of 5"
-    bool hasMajority = false; // of running voters
+    std::optional<bool> hasMajority; // of running voters; a lesson's question withholds it
     QRectF labelRoom;         // null if it has none
     friend bool operator==(const SideShape&, const SideShape&) = default;
 };
@@ -197,20 +195,24 @@ struct RequestShape { // one row of that card
     friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
 
-struct FrameShape { // A data center is a sector of the picture around its nodes.
+struct FrameShape { // A data center is a box around its nodes.
     scene::DataCenterLabel label;
-    QPolygonF sector{}; // It reaches beyond the picture.
-    QLineF border{};    // with the next frame clockwise, from the middle of the ring to its rim
-    QString verdict{};  // the one of the label that has room
-    QRectF room{};      // of the title and the verdict; null if they have none
+    QRectF box{};
+    QRectF room{}; // of the title and the verdict, at the top of the box
     friend bool operator==(const FrameShape&, const FrameShape&) = default;
 };
 
-struct PairShape { // the delay between two data centers
+struct PairShape { // the line between two data centers
     scene::PairLabel label;
-    QString words{};
-    QRectF room{};
+    QLineF line{};
+    QRectF room{}; // of its delay; null if that has none
     friend bool operator==(const PairShape&, const PairShape&) = default;
+};
+
+struct FocusLink { // the way of the message in focus
+    LinkShape link;
+    raft::Term term;
+    friend bool operator==(const FocusLink&, const FocusLink&) = default;
 };
 
 struct TransferMark { // leadership that is being handed over
@@ -219,9 +221,8 @@ struct TransferMark { // leadership that is being handed over
     friend bool operator==(const TransferMark&, const TransferMark&) = default;
 };
 
-// A cluster that is not quite Raft says so in its picture, and so in every screenshot.
 struct Notice {
-    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral };
+    using Kind = scene::Notice::Kind;
     Kind kind = Kind::Neutral;
     QString words;
     QRectF room{}; // null if it has none
@@ -235,6 +236,7 @@ struct Show {
     bool heartbeats = true;
     bool clients = true;
     bool snapshots = true;
+    bool logs = false; // beside the nodes, even while the view of all logs is open
     friend bool operator==(const Show&, const Show&) = default;
 };
 
@@ -258,17 +260,17 @@ struct Picture {
     raft::Duration flowSpan{}; // how much cluster time the flows count; 0: only what is on its way now, and was just lost
     std::vector<SideShape> sides;
     QRectF client;      // the clients' card; null where there is none
-    QString clientName; // its title; empty where it has no room for one
     std::vector<RequestShape> requests;
     std::vector<FrameShape> frames;
     std::vector<PairShape> pairs;
     Arrangement arrangement = Arrangement::Ring;
     std::optional<TransferMark> transfer;
+    std::optional<FocusLink> focusLink;
+    double band = 0; // the height that its cards need above the nodes
     std::vector<Notice> notices;
     QRectF whyLink;       // the room for Look::whyLink
     double typeScale = 1; // of the words beside the nodes …
     double cardScale = 1; // … and of the cards between them
-    int notes = 0;        // lines below a node's log
     bool labelled = true; // room for names beside the nodes
     bool roles = true;    // for their roles …
     bool contents = false; // … and for what their entries, timers and messages hold: one has come near
@@ -276,7 +278,7 @@ struct Picture {
     const NodeShape* node(const raft::NodeId& id) const;
     // The crown of the leader, which can be dragged to another node; empty where nobody leads.
     QRectF crownOf(const NodeShape& node) const;
-    std::vector<Words> linesOf(const NodeShape& node) const; // its name, its role and its notes
+    std::vector<Words> linesOf(const NodeShape& node) const; // its name, its role and its ballot
     QRectF wordsOf(const NodeShape& node) const;             // the part of its room that they and its log fill
     bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
     raft::NodeId ringButtonAt(QPointF point) const; // whose it is; empty if there is none
@@ -286,35 +288,28 @@ struct Picture {
     friend bool operator==(const Picture&, const Picture&) = default;
 };
 
-struct Look {
-    raft::Time playhead{};
+struct Look : scene::Viewing {
     QSizeF size;
     double scale = 1;            // of fonts and what goes with them
-    raft::Duration fade{16'000}; // cluster time in which an ended packet fades
     Show show;
     bool allLinks = true;        // draw the mesh (up to 15 nodes)
     bool badges = false;         // name the rule set in a corner …
     std::optional<QStringList> wordedBadges; // … in these words, if the caller keeps them
     QSizeF whyLink;              // of a widget that needs room in the picture
     Layout layout;
-    raft::Duration usualDelay{}; // between data centers that have no delay of their own
-    // What passes in one frame of the window, while the cluster's time runs: packets that fly no longer than a few of
-    // them become flows. 0: nothing moves, and each can be seen.
+    // What passes in one frame of the window at the chosen speed, even while it is paused: packets that fly no longer than
+    // a few of them become flows. 0: a single step or a caption is shown, and each packet can be seen.
     raft::Duration frame{};
     std::vector<raft::PacketId> apart; // these are shown by themselves, whatever the traffic
     // While nodes change their places: where they stood, and which share of the way they have made.
     std::vector<std::pair<raft::NodeId, QPointF>> before;
     double radiusBefore = 0;
     double way = 1;
-    scene::LogNews news;
-    bool roles = true; // the trace knows who is a follower
-    bool votes = true; // the trace knows every vote, so a candidate has a tally
-    bool faults = true; // the trace knows its faults, so a leader without a majority is marked
-    bool progress = true; // the trace knows what a leader knows of its followers
     bool infersCommits = false;
-    bool client = false;
-    bool areLogsInView = false; // beside the picture, so the nodes' rows of entries disappear before the nodes shrink
-    bool isSlow = false; // messages are large, and carry labels
+    bool hasRows = true; // of entries, beside the nodes
+    // The two halves of a comparison have one layout: that of this state, under a band of at least this height.
+    const raft::trace::ClusterState* model = nullptr;
+    double leastBand = 0;
 };
 
 // Where a node's short name stands without labels: outside of the ring, or below the node.
@@ -322,18 +317,17 @@ QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale);
 
 QString markedName(const NodeShape& node); // with the marks of its own settings and of a fault
 
+scene::Scene sceneOf(const raft::trace::ClusterState& state, const Look& look);
 Picture build(const raft::trace::ClusterState& state, const Look& look);
+// For each node, its place among the others, or its data center. The nodes glide when this changes.
+std::vector<std::size_t> orderOf(const raft::trace::ClusterState& state, Arrangement arrangement);
 
 inline constexpr std::size_t mostSingle = 150; // packets on their way; beyond it those of one kind on one link become a flow
-
-// Where the words about a lost packet stand: on the outer side of its lane, so that those of a packet on the lane that leads back stand on
-// the other. `gap` from its middle to the words.
-QRectF roomForLoss(const PacketShape& packet, QSizeF words, double gap);
 
 // Makes a packet large, with the entries that it carries.
 void enlarge(PacketShape& packet, const scene::Cargo& cargo, double scale);
 
-// The curve that packets from one node to another fly along; each direction has a lane of its own.
+// The way that packets from one node to another fly along; each direction has a lane of its own.
 LinkShape linkBetween(const NodeShape& from, const NodeShape& to);
 
 } // namespace ui::picture

@@ -18,7 +18,7 @@ Letters lettersOf(Lettering lettering, double scale, int largeCells)
         letters.notes = 2;
         break;
     case Lettering::Large:
-        letters.cell = letters.cellWidth = largeCells > 0 ? largeCell * scale : 0;
+        letters.cell = letters.cellWidth = largeCell * scale;
         letters.cells = largeCells;
         letters.notes = 2;
         letters.terms = true;
@@ -36,9 +36,14 @@ Letters lettersOf(Lettering lettering, double scale, int largeCells)
     }
     letters.labelHeight = 18 * scale;
     letters.labelWidth = letters.labelled ? letters.cells * (letters.cellWidth + letters.gap()) : 30 * scale;
-    constexpr double widthOfWords = 98; // "1 vote, needs 3" fits, however short the row is.
+    constexpr double widthOfWords = 98; // "S1 pre-candidate" fits, however short the row is.
     if (lettering == Lettering::Large)
         letters.labelWidth = std::max(letters.labelWidth, widthOfWords * scale);
+    if (largeCells == 0 && lettering != Lettering::Contents) {
+        letters.cell = letters.cellWidth = 0;
+        letters.cells = 0;
+        letters.labelWidth = (letters.roles ? widthOfWords : 30) * scale;
+    }
     return letters;
 }
 
@@ -51,13 +56,14 @@ std::vector<double> typeScales(double scale)
     return scales;
 }
 
-std::vector<Letters> choicesOfLetters(std::size_t nodes, double scale)
+std::vector<Letters> choicesOfLetters(std::size_t nodes, double scale, bool hasRows)
 {
+    const int cells = hasRows ? 6 : 0;
     std::vector<Letters> choices;
     for (const double type : nodes <= maxNodesWithLargeCells ? typeScales(scale) : std::vector{scale})
-        choices.push_back(lettersOf(Lettering::Large, type));
+        choices.push_back(lettersOf(Lettering::Large, type, cells));
     for (const Lettering lettering : {Lettering::Full, Lettering::Short, Lettering::None})
-        choices.push_back(lettersOf(lettering, scale));
+        choices.push_back(lettersOf(lettering, scale, cells));
     return choices;
 }
 

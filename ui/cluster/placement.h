@@ -40,7 +40,7 @@ struct Letters {
     double cell = 0;        // height of the small log's cells, below the name …
     double cellWidth = 0;   // … and their width
     int cells = 10;         // how many of them have room; with 0, a node has no row of entries
-    int notes = 0;          // lines below the log, for votes and news
+    int notes = 0;          // lines below the log, which are kept free for a note
     bool labelled = true;   // room for names with logs; else a short name alone
     bool roles = true;      // room for the role beside the name
     bool terms = false;     // room for an entry's term in its cell
@@ -49,9 +49,9 @@ struct Letters {
     double head() const { return labelHeight + (cell > 0 ? gap() + cell : 0); } // height of the name and the log
     double block() const { return labelled ? head() + ((cell > 0 ? belowLog : 0) + notes * noteHeight) * scale : labelHeight; }
 };
-Letters lettersOf(Lettering lettering, double scale, int largeCells = 6);
+Letters lettersOf(Lettering lettering, double scale, int largeCells = 6); // with 0, no lettering but Contents has a row
 std::vector<double> typeScales(double scale); // from that one down to the smallest that can be read
-std::vector<Letters> choicesOfLetters(std::size_t nodes, double scale); // from much to nothing
+std::vector<Letters> choicesOfLetters(std::size_t nodes, double scale, bool hasRows); // from much to nothing
 
 QRectF roomOfDisc(QPointF center, double radius); // with its timer and a crown
 
@@ -61,6 +61,7 @@ struct Placement : Letters {
     std::vector<LabelSide> sides;
     std::vector<double> shifts; // of each node's words, down from their usual place; may be empty
     double shiftOf(std::size_t i) const { return i < shifts.size() ? shifts[i] : 0; }
+    std::vector<QRectF> boxes;  // of the data centers
     QPointF middle;    // of the ring
     double radius = 0; // of a node
 };
@@ -68,10 +69,16 @@ struct Placement : Letters {
 QRectF wordsAt(const Placement& placement, std::size_t i); // the room for a node's name, log and notes
 
 // On an ellipse that fills the room, the first one at the top, clockwise. `labelled`: names and logs are wanted; where they
-// would run into each other they are left out. See Look::areLogsInView for the last parameter.
-Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool areLogsInView = false);
+// would run into each other they are left out.
+Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool hasRows = true);
 
 // In rows, from the left, each with its words below.
-Placement placeInGrid(std::size_t nodes, QSizeF size, double scale);
+Placement placeInGrid(std::size_t nodes, QSizeF size, double scale, bool hasRows = true);
+double radiusInRows(std::size_t nodes, QSizeF room, const Letters& letters);
+std::vector<QPointF> centersInRows(std::size_t nodes, const QRectF& room, const Placement& placement);
+
+// In one box for each data center. `boxOfNode` has the number of each node's box.
+Placement placeInBoxes(const std::vector<std::size_t>& boxOfNode, QSizeF size, double scale, bool hasRows);
+double titleHeightOf(double boxWidth, double scale); // A narrow box has its verdict under its name.
 
 } // namespace ui::picture

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Nodes on a ring. Up to nine have logs with readable terms. Where room is short, the rows of entries get shorter
-// first, and they disappear if the logs are in view elsewhere. Then the discs shrink, and the type with them.
+// first. Then the discs shrink, and the type with them.
 #include "ui/cluster/layout.h"
 
 #include <QLineF>
@@ -262,17 +262,17 @@ std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double sca
         if (best && best->radius >= usual * step && shortestLink(*best) >= roomyLink * std::max(1.0, type))
             break;
     }
-    if (!best || (leastCells == 0 && (best->radius < usual || best->scale < scale)))
+    if (!best || leastCells == 0)
         return best;
     return withLongerRows(*best, size);
 }
 
 // Many nodes: the words stand outside of the ring, at its sides, or above and below where it is flat.
-Placement crowdedRing(std::size_t nodes, QSizeF size, double scale, Lettering lettering)
+Placement crowdedRing(std::size_t nodes, QSizeF size, double scale, Lettering lettering, bool hasRows)
 {
     constexpr double flat = 0.45, shareOfWay = 0.32;
     Placement placement;
-    static_cast<Letters&>(placement) = lettersOf(lettering, scale);
+    static_cast<Letters&>(placement) = lettersOf(lettering, scale, hasRows ? shortestRow : 0);
     const std::vector<QPointF> places = placesOnRing(nodes, 0);
     const double outside = placement.labelled ? placement.block() + labelMargin : 20 * scale;
     placement.radius =
@@ -305,22 +305,22 @@ QRectF wordsAt(const Placement& placement, std::size_t i)
         .translated(0, placement.shiftOf(i));
 }
 
-Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool areLogsInView)
+Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool hasRows)
 {
     if (nodes == 0)
         return {};
     if (labelled && nodes <= maxNodesWithLargeCells) {
-        if (auto ring = readableRing(nodes, size, scale, areLogsInView ? 0 : shortestRow))
+        if (auto ring = readableRing(nodes, size, scale, hasRows ? shortestRow : 0))
             return *std::move(ring);
     }
     if (labelled) {
         for (const Lettering lettering : {Lettering::Full, Lettering::Short}) {
-            const Placement ring = crowdedRing(nodes, size, scale, lettering);
+            const Placement ring = crowdedRing(nodes, size, scale, lettering, hasRows);
             if (isClear(ring, size))
                 return ring;
         }
     }
-    return crowdedRing(nodes, size, scale, Lettering::None);
+    return crowdedRing(nodes, size, scale, Lettering::None, false);
 }
 
 } // namespace ui::picture

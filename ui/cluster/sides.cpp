@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/sides.h"
 
+#include "ui/cluster/frames.h"
+
 #include <QLineF>
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numbers>
 
 namespace ui::picture {
@@ -65,15 +68,25 @@ QList<QLineF> treeOf(QList<QPointF> rest)
 
 } // namespace
 
-void addSides(Picture& picture, const ClusterState& state, const std::vector<Side>& sides)
+// A region across several boxes would hide them, so each box has its own part. The largest part has the label.
+void addSides(Picture& picture, const scene::Scene& scene)
 {
-    for (const Side& side : sides) {
-        SideShape& shape = picture.sides.emplace_back();
-        for (const std::size_t i : side)
-            shape.nodes.push_back(picture.nodes[i].id);
-        const Standing standing = standingOf(side, state);
-        shape.label = standing.label;
-        shape.hasMajority = standing.hasMajority;
+    for (const auto& [side, standing] : scene.sides) {
+        SideShape whole;
+        whole.hasMajority = standing.hasMajority;
+        std::map<const FrameShape*, std::vector<NodeId>> parts;
+        for (const std::size_t i : side) {
+            whole.nodes.push_back(picture.nodes[i].id);
+            parts[frameOf(picture, picture.nodes[i].id)].push_back(picture.nodes[i].id);
+        }
+        const auto largest =
+            std::ranges::max_element(parts, {}, [](const auto& part) { return part.second.size(); });
+        for (const auto& [frame, nodes] : parts) {
+            SideShape& shape = picture.sides.emplace_back(whole);
+            shape.enclosed = nodes;
+            if (frame == largest->first)
+                shape.label = standing.label;
+        }
     }
 }
 
@@ -85,7 +98,7 @@ void outlineSides(Picture& picture)
         shape.strangers.clear();
         QList<QPointF> others;
         for (const NodeShape& node : picture.nodes)
-            (std::ranges::count(shape.nodes, node.id) > 0 ? shape.centers : others).append(node.center);
+            (std::ranges::count(shape.enclosed, node.id) > 0 ? shape.centers : others).append(node.center);
         shape.hull = hullOf(shape.centers, shape.reach);
         const QPolygonF near = hullOf(shape.centers, shape.reach + picture.radius * 0.8);
         const auto isInside = [&near](QPointF center) { return near.containsPoint(center, Qt::OddEvenFill); };
@@ -108,7 +121,7 @@ std::optional<double> borderOn(const LinkShape& lane, const Picture& picture)
 {
     std::optional<double> border;
     for (const SideShape& side : picture.sides) {
-        if (std::ranges::count(side.nodes, lane.from) == 0)
+        if (std::ranges::count(side.enclosed, lane.from) == 0)
             continue;
         if (std::ranges::count(side.nodes, lane.to) > 0)
             return std::nullopt;

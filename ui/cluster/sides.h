@@ -9,8 +9,8 @@
 // The regions that show the sides of a partition.
 namespace ui::picture {
 
-// The picture must have its nodes for the first step, their places for the second, and its links for the third.
-void addSides(Picture& picture, const raft::trace::ClusterState& state, const std::vector<Side>& sides);
+// The picture must have its nodes and frames for the first step, their places for the second, and its links for the third.
+void addSides(Picture& picture, const scene::Scene& scene);
 void outlineSides(Picture& picture);
 void addWalls(Picture& picture); // marks the cut links between sides
 

@@ -123,7 +123,7 @@ struct HashOfKind {
 
 class Traffic {
 public:
-    Traffic(Picture& picture, const ClusterState& state, const Look& look) : m_picture(picture), m_state(state), m_look(look), m_lanes(picture) {}
+    Traffic(Picture& picture, const ClusterState& state, const scene::Scene& scene, const Look& look) : m_picture(picture), m_state(state), m_scene(scene), m_look(look), m_lanes(picture) {}
 
     void add()
     {
@@ -134,7 +134,6 @@ public:
         m_isLarge = hasRoomForLarge();
         addEnded();
         addFlying();
-        nameThem();
     }
 
 private:
@@ -146,19 +145,6 @@ private:
         };
         return m_look.isSlow && m_picture.flows.empty() && m_picture.radius >= smallestNode && m_picture.nodes.size() <= scene::maxNodesWithLargeMessages
             && std::cmp_less_equal(std::ranges::count_if(m_state.inFlight, isLarge), scene::maxLargeMessages);
-    }
-
-    // Heartbeats are many and alike, so they are named only in a still picture.
-    void nameThem()
-    {
-        const auto isWorthIt = [this](const PacketShape& packet) {
-            return packet.fate == Fate::InFlight && (!packet.faint || m_look.frame <= Duration::zero());
-        };
-        if (!m_look.isSlow || !m_picture.flows.empty())
-            return;
-        const bool namesAll = std::cmp_less_equal(std::ranges::count_if(m_picture.packets, isWorthIt), scene::maxLargeMessages);
-        for (PacketShape& packet : m_picture.packets)
-            packet.isNamed = isWorthIt(packet) && (namesAll || !packet.size.isEmpty());
     }
 
     bool isRecent(const EndedPacket& ended) const
@@ -237,12 +223,10 @@ private:
             byLane[kind.lane].push_back(&flow);
         for (auto& [number, flows] : byLane) {
             std::sort(flows.begin(), flows.end(), [](const FlowShape* a, const FlowShape* b) { return std::pair(a->kind, a->faint) < std::pair(b->kind, b->faint); });
-            int place = 0;
             for (FlowShape* flow : flows) {
                 flow->lane = m_lanes.at(number);
                 flow->from = flow->lane.from;
                 flow->to = flow->lane.to;
-                flow->place = place++;
                 m_picture.flows.push_back(*flow);
             }
             addRibbon(number, flows);
@@ -272,7 +256,7 @@ private:
     }
 
     // A quick test for the usual case in fast traffic, where every packet on a link is in a flow or is not shown.
-    bool isSurelyInFlow(const PacketState& packet) const { return m_isFast && packet.where == PacketPlace::Link && !isApart(packet.id); }
+    bool isSurelyInFlow(const PacketState& packet) const { return m_isFast && packet.where == PacketPlace::Link && !isApart(packet); }
 
     // In a flow already, and not wanted by itself.
     bool isInFlow(const PacketState& packet, const PacketShape& shape) const
@@ -280,31 +264,33 @@ private:
         if (m_flows.empty() || packet.where != PacketPlace::Link)
             return false;
         const auto kind = kindOfFlow(packet, shape);
-        return kind && m_flows.contains(*kind) && !isApart(packet.id);
+        return kind && m_flows.contains(*kind) && !isApart(packet);
     }
 
-    bool isApart(const PacketId& id) const { return std::find(m_look.apart.begin(), m_look.apart.end(), id) != m_look.apart.end(); }
+    // A link in focus shows the packets that are on it, so that they can be picked from its ribbon.
+    bool isApart(const PacketState& packet) const
+    {
+        return std::ranges::count(m_look.apart, packet.id) > 0
+            || (m_scene.focus.hasLink() && m_scene.focus.covers(packet.from, packet.to) && m_state.inFlight.contains(packet.id));
+    }
 
     void put(PacketShape& shape, const PacketState& packet, std::size_t number, double share)
     {
-        if (m_picture.contents || isApart(packet.id))
+        if (m_scene.describesPacket && m_scene.focus.packet == packet.id)
             shape.msg = packet.msg;
         const LinkShape& lane = m_lanes.at(number);
         shape.center = lane.at(share);
         shape.bearing = lane.bearing(share);
-        if (m_look.isSlow && packet.msg && shape.fate == Fate::InFlight)
-            shape.name = scene::nameOf(*packet.msg);
+        if (const auto name = m_scene.packetNames.find(packet.id); name != m_scene.packetNames.end())
+            shape.name = name->second;
         // In a still, a message that has arrived is over, and its entries are in the log.
         const bool isArriving = shape.fate == Fate::Delivered && m_look.frame > Duration::zero();
         if (m_isLarge && packet.msg && !shape.faint && (shape.fate == Fate::InFlight || isArriving)) {
             constexpr double usualNode = 40; // Messages shrink with smaller nodes.
             enlarge(shape, scene::cargoOf(*packet.msg), m_picture.typeScale * std::clamp(std::round(m_picture.radius / usualNode * 10) / 10, 0.8, 1.0));
         }
-        if (m_isLarge && shape.fate == Fate::InFlight && (!shape.faint || m_look.frame <= Duration::zero())) {
-            constexpr int pieces = 6;
-            for (int i = 0; i <= pieces; ++i)
-                shape.trail << lane.at(share * i / pieces);
-        }
+        if (m_isLarge && shape.fate == Fate::InFlight && !shape.faint)
+            shape.flown = QLineF(lane.start, shape.center).length();
         if (isArriving && !shape.size.isEmpty()) {
             // A large one would hide its node, so it lands or fades in half the time.
             shape.fade = 2 * shape.fade - 1;
@@ -325,7 +311,6 @@ private:
                 continue;
             const Duration since = m_look.playhead - ended.endedAt;
             shape.fate = ended.lost ? Fate::Lost : Fate::Delivered;
-            shape.cause = ended.lost;
             shape.fade = 1.0 - static_cast<double>(since.count()) / static_cast<double>(std::max<std::int64_t>(1, m_look.fade.count()));
             put(shape, ended.packet, *lane, shareAtEnd(ended, *lane));
         }
@@ -367,6 +352,7 @@ private:
 
     Picture& m_picture;
     const ClusterState& m_state;
+    const scene::Scene& m_scene;
     const Look& m_look;
     Lanes m_lanes;
     std::unordered_map<Kind, FlowShape, HashOfKind> m_flows;
@@ -394,9 +380,9 @@ void enlarge(PacketShape& packet, const scene::Cargo& cargo, double scale)
     }
 }
 
-void addTraffic(Picture& picture, const ClusterState& state, const Look& look)
+void addTraffic(Picture& picture, const ClusterState& state, const scene::Scene& scene, const Look& look)
 {
-    Traffic(picture, state, look).add();
+    Traffic(picture, state, scene, look).add();
 }
 
 } // namespace ui::picture

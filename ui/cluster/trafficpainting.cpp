@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The packets of the picture, the words beside them, and the counts of a flow.
+// The packets of the picture, and the words beside them.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/cards.h"
@@ -21,45 +21,17 @@ struct PacketTr {
     Q_DECLARE_TR_FUNCTIONS(ui::ClusterPainter)
 };
 
-// Beside the cross, so in a word or two; the whole sentence stands in the list of events.
-QString lossWords(raft::LossCause cause)
-{
-    using raft::LossCause;
-    switch (cause) {
-    case LossCause::Cut: return PacketTr::tr("lost: link cut");
-    case LossCause::CutInFlight: return PacketTr::tr("lost: cut in flight");
-    case LossCause::Rule: return PacketTr::tr("lost: packet rule");
-    case LossCause::Loss: return PacketTr::tr("lost: random loss");
-    case LossCause::Corrupt: return PacketTr::tr("lost: corrupted");
-    case LossCause::QueueFull: return PacketTr::tr("lost: queue full");
-    case LossCause::ReceiverDown: return PacketTr::tr("lost: node down");
-    case LossCause::InboxFull: return PacketTr::tr("lost: inbox full");
-    case LossCause::StaleDisk: return PacketTr::tr("lost: disk replaced");
-    case LossCause::TooBig: return PacketTr::tr("lost: too large");
-    case LossCause::Rejected: return PacketTr::tr("lost: rejected");
-    case LossCause::Kernel: return PacketTr::tr("lost: dropped by OS");
-    case LossCause::ByHand: return PacketTr::tr("lost: dropped by you");
-    }
-    return {};
-}
-
 constexpr double markRim = 6; // The ring of a chosen packet and its arrow stand out this far.
-
-// The border of a partition explains itself.
-bool hasLossLabel(const PacketShape& packet, const Picture& picture)
-{
-    return packet.fate == Fate::Lost && !packet.faint && packet.cause && (packet.cause != raft::LossCause::Cut || picture.sides.empty());
-}
 
 double opacityOf(const PacketShape& packet)
 {
     return packet.fate == Fate::Lost ? std::min(1.0, packet.fade * 1.4) : packet.fate == Fate::Delivered ? packet.fade * 0.6 : 1.0;
 }
 
-// A triangle points by itself, and so does a trail.
+// A triangle points by itself, and so does a tail.
 bool needsArrow(const PacketShape& packet)
 {
-    return packet.fate == Fate::InFlight && !packet.faint && packet.trail.isEmpty() && !pointsSomewhere(packet.kind);
+    return packet.fate == Fate::InFlight && !packet.faint && packet.size.isEmpty() && !pointsSomewhere(packet.kind);
 }
 
 QString fieldsOfAppend(const raft::AppendEntries& m)
@@ -96,21 +68,6 @@ QString fieldsOf(const raft::Message& msg)
                       msg);
 }
 
-// Where nodes, their words and the cards stand: nothing is written there.
-std::vector<QRectF> takenByNodes(const Picture& picture)
-{
-    std::vector<QRectF> taken;
-    for (const NodeShape& node : picture.nodes) {
-        const QPointF reach(node.radius * 1.12, node.radius * 1.12);
-        taken.emplace_back(node.center - reach, node.center + reach);
-        taken.push_back(picture.wordsOf(node));
-        taken.push_back(picture.crownOf(node) | node.flag());
-    }
-    addRoomsOfCards(taken, picture);
-    taken.insert(taken.end(), {picture.client, picture.whyLink});
-    return taken;
-}
-
 bool isFree(const QRectF& room, const std::vector<QRectF>& taken)
 {
     return std::none_of(taken.begin(), taken.end(), [&room](const QRectF& other) { return other.intersects(room); });
@@ -134,57 +91,6 @@ QRectF roomForNote(QPointF packet, QSizeF size, double gap, const QRectF& area, 
 }
 
 } // namespace
-
-// ------------------------------------------------------------ flows
-
-// What flows on the link that is pointed at or selected, and how many; the lost ones in the colour of faults.
-void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, const Highlight& highlight)
-{
-    std::vector<const FlowShape*> flows;
-    for (const FlowShape& flow : picture.flows) {
-        const Subject link = LinkRef{flow.from, flow.to};
-        if (highlight.hovered == link || highlight.selected == link)
-            flows.push_back(&flow);
-    }
-    if (flows.empty())
-        return;
-    std::stable_sort(flows.begin(), flows.end(), [](const FlowShape* a, const FlowShape* b) { return a->count > b->count; });
-    std::vector<QRectF> taken = takenByNodes(picture);
-    const auto advance = [this](const QString& words) { return sizeOf(words, FontRole::Caption).width(); };
-    for (const FlowShape* flow : flows) {
-        const QString count = text::of(std::uint64_t{flow->count});
-        const QString lost = flow->lost > 0 ? QStringLiteral("×") + text::of(std::uint64_t{flow->lost}) : QString();
-        const double sprite = m_sprites->size() * 0.8, gap = lost.isEmpty() ? 0 : 4;
-        const double counted = advance(count), width = sprite + counted + gap + advance(lost) + 7;
-        const double share = std::max(0.1, 0.75 - 0.25 * flow->place);
-        QRectF pill(0, 0, width, sizeOf(count, FontRole::Caption).height() + 3);
-        pill.moveCenter(flow->lane.at(share));
-        pill.moveTopLeft(pill.topLeft().toPoint()); // so that equal counts share a stamp
-        if (!isFree(pill, taken))
-            continue;
-        taken.push_back(pill);
-        const QColor color = m_theme.termColor(flow->term.value());
-        stamp(painter, color.name() + count + lost, {pill.topLeft() - QPointF(1, 1), pill.size() + QSizeF(2, 2)}, [&](QPainter& on) {
-            on.setPen(QPen(color, 1));
-            on.setBrush(m_theme.color(ColorRole::Canvas, 0.92));
-            on.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-            on.setFont(m_theme.font(FontRole::Caption));
-            on.setPen(m_theme.color(ColorRole::Text));
-            on.drawText(pill.adjusted(sprite, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, count);
-            on.setPen(m_theme.color(ColorRole::Fault));
-            on.drawText(pill.adjusted(sprite + counted + gap, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, lost);
-        });
-        PacketShape sign;
-        sign.kind = flow->kind;
-        sign.term = flow->term;
-        sign.faint = flow->faint;
-        sign.bearing = flow->lane.bearing(share);
-        sign.center = QPointF(pill.left() + sprite / 2 + 1, pill.center().y());
-        stampPacket(painter, sign);
-    }
-}
-
-// ------------------------------------------------------------ packets
 
 void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, const Highlight& highlight)
 {
@@ -217,11 +123,12 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
             drawArrow(painter, packet);
     }
     for (const PacketLabel& label : m_labels) {
-        painter.setOpacity(highlight.paused ? 1.0 : label.opacity);
+        painter.setOpacity(label.opacity);
         stampWords(painter, label.room, label.words, label.font, label.color);
     }
     painter.setOpacity(1.0);
-    drawNotes(painter, picture, highlight);
+    for (const PacketShape& packet : picture.packets)
+        drawFields(painter, picture, packet);
 }
 
 bool ClusterPainter::isHidden(const PacketShape& packet, const Picture& picture) const
@@ -235,7 +142,7 @@ std::vector<QRectF> ClusterPainter::boundsOfTraffic(const Picture& picture) cons
     std::vector<QRectF> bounds;
     for (const PacketShape& packet : picture.packets)
         bounds.push_back((boundsOf(packet) | tailOf(packet).boundingRect()).adjusted(-2, -2, 2, 2));
-    for (const PacketLabel& label : labelsOfPackets(picture, true))
+    for (const PacketLabel& label : labelsOfPackets(picture))
         bounds.push_back(label.room.marginsAdded(wordsRim));
     for (const NodeShape& node : picture.nodes) {
         for (const Cell& cell : node.landing)
@@ -245,73 +152,43 @@ std::vector<QRectF> ClusterPainter::boundsOfTraffic(const Picture& picture) cons
 }
 
 // No label lies on another one, on a node or its words, on the clients' card, or on one of their lines.
-std::vector<PacketLabel> ClusterPainter::labelsOfPackets(const Picture& picture, bool withNames) const
+std::vector<PacketLabel> ClusterPainter::labelsOfPackets(const Picture& picture) const
 {
     std::vector<PacketLabel> labels;
-    if (std::ranges::none_of(picture.packets, [&](const PacketShape& packet) { return packet.isNamed || hasLossLabel(packet, picture); }))
+    const auto hasLabel = [&](const PacketShape& packet) { return !packet.name.isEmpty() && !isHidden(packet, picture); };
+    if (std::ranges::none_of(picture.packets, hasLabel))
         return labels;
-    std::vector<QRectF> taken = takenByNodes(picture);
+    std::vector<QRectF> taken = takenRooms(picture);
     for (const RequestShape& request : picture.requests) {
         if (request.line && !request.isPast)
             std::ranges::copy(boxesAlong(*request.line), std::back_inserter(taken));
     }
-    addLossLabels(picture, taken, labels);
-    if (withNames)
-        addNames(picture, taken, labels);
-    return labels;
-}
-
-// Where a label finds no room, the cross says enough, and the list of events says the rest.
-void ClusterPainter::addLossLabels(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const
-{
-    const double gap = Sprites::sizeFor(m_theme) * 0.45;
-    for (const PacketShape& packet : picture.packets) {
-        if (!hasLossLabel(packet, picture) || isHidden(packet, picture))
-            continue;
-        const QString words = lossWords(*packet.cause);
-        QRectF room = roomForLoss(packet, sizeOf(words, FontRole::Caption), gap);
-        const QPointF outer = room.center() - packet.center;
-        const QPointF inward(std::copysign(room.width() / 2 + gap, picture.middle.x() - packet.center.x()), 0);
-        for (const QPointF off : {outer, inward, -outer, -inward}) {
-            room.moveCenter(packet.center + off);
-            if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
-                continue;
-            taken.push_back(room);
-            labels.push_back({room, words, FontRole::Caption, ColorRole::Fault, opacityOf(packet)});
-            break;
-        }
-    }
-}
-
-void ClusterPainter::addNames(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const
-{
     const auto extentOf = [this](const PacketShape& packet) { return packet.size.expandedTo(QSizeF(1, 1) * m_theme.size(SizeRole::Packet)); };
     for (const PacketShape& packet : picture.packets) {
         if (packet.fate != Fate::Delivered)
             taken.emplace_back(packet.center - QPointF(extentOf(packet).width(), extentOf(packet).height()) / 2, extentOf(packet));
     }
-    for (const bool isFaint : {false, true}) { // heartbeats get the room that is left
-        const FontRole font = isFaint ? FontRole::Caption : FontRole::SmallStrong;
-        for (const PacketShape& packet : picture.packets) {
-            if (!packet.isNamed || packet.faint != isFaint)
+    for (const PacketShape& packet : picture.packets) {
+        if (!hasLabel(packet))
+            continue;
+        const bool isLost = packet.fate == Fate::Lost;
+        const FontRole font = isLost ? FontRole::Small : FontRole::SmallStrong;
+        QRectF room(QPointF(), sizeOf(packet.name, font));
+        const QSizeF apart = (room.size() + extentOf(packet)) / 2 + QSizeF(6, 2);
+        // The outer side of the lane comes first, where no message flies the other way.
+        const QPointF outward = QLineF::fromPolar(1, -90 - packet.bearing).p2();
+        const QPointF beside(std::copysign(apart.width(), outward.x()), 0), beneath(0, std::copysign(apart.height(), outward.y()));
+        const QPointF first = std::abs(outward.x()) > std::abs(outward.y()) ? beside : beneath, second = beside + beneath - first;
+        for (const QPointF off : {first, second, -first, -second, first + second, first - second, second - first, -first - second}) {
+            room.moveCenter(packet.center + off);
+            if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
                 continue;
-            const QString& words = packet.name;
-            QRectF room(QPointF(), sizeOf(words, font));
-            const QSizeF apart = (room.size() + extentOf(packet)) / 2 + QSizeF(6, 2);
-            // The outer side of the lane comes first, where no message flies the other way.
-            const QPointF outward = QLineF::fromPolar(1, -90 - packet.bearing).p2();
-            const QPointF beside(std::copysign(apart.width(), outward.x()), 0), beneath(0, std::copysign(apart.height(), outward.y()));
-            const bool isSteep = std::abs(outward.x()) > std::abs(outward.y());
-            for (const QPointF off : {isSteep ? beside : beneath, isSteep ? beneath : beside, isSteep ? -beside : -beneath, isSteep ? -beneath : -beside}) {
-                room.moveCenter(packet.center + off);
-                if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
-                    continue;
-                taken.push_back(room);
-                labels.push_back({room, words, font, isFaint ? ColorRole::TextMuted : ColorRole::Text});
-                break;
-            }
+            taken.push_back(room);
+            labels.push_back({room, packet.name, font, isLost ? ColorRole::Fault : ColorRole::Text, opacityOf(packet)});
+            break;
         }
     }
+    return labels;
 }
 
 void ClusterPainter::stampPacket(QPainter& painter, const PacketShape& packet)
@@ -345,8 +222,8 @@ void ClusterPainter::drawArrow(QPainter& painter, const PacketShape& packet) con
     painter.drawPolyline(QPolygonF{{tip - along * 3.5 + across * 3.5, tip, tip - along * 3.5 - across * 3.5}});
 }
 
-// Name and fields beside a packet.
-void ClusterPainter::drawNote(QPainter& painter, const Picture& picture, const PacketShape& packet, bool isMeant, std::vector<QRectF>& taken) const
+// Name and fields beside the packet in focus.
+void ClusterPainter::drawFields(QPainter& painter, const Picture& picture, const PacketShape& packet) const
 {
     if (!packet.msg || packet.fate == Fate::Delivered || !picture.isInView(packet.center, 0))
         return;
@@ -356,13 +233,12 @@ void ClusterPainter::drawNote(QPainter& painter, const Picture& picture, const P
     const QSizeF said = says.isEmpty() ? QSizeF(0, 0) : fields.size(0, says);
     const QSizeF size(std::max(names.horizontalAdvance(name), said.width()) + 16, names.height() + said.height() + 8);
     const QRectF area = QRectF(QPointF(), picture.size).adjusted(4, 4, -4, -4);
-    const QRectF note = roomForNote(packet.center, size, m_theme.size(SizeRole::Packet) * 1.1, area, taken);
-    if (note.isNull() || (!isMeant && !isFree(note, taken)))
+    const QRectF note = roomForNote(packet.center, size, m_theme.size(SizeRole::Packet) * 1.1, area, takenRooms(picture));
+    if (note.isNull())
         return;
-    taken.push_back(note);
     const double corner = m_theme.size(SizeRole::RadiusSmall);
     painter.setPen(QPen(m_theme.color(ColorRole::Border), 1));
-    painter.setBrush(m_theme.color(ColorRole::Raised, isMeant ? 0.97 : 0.86));
+    painter.setBrush(m_theme.color(ColorRole::Raised, 0.97));
     painter.drawRoundedRect(note, corner, corner);
     painter.setFont(strong);
     painter.setPen(m_theme.color(ColorRole::Text));
@@ -370,27 +246,6 @@ void ClusterPainter::drawNote(QPainter& painter, const Picture& picture, const P
     painter.setFont(plain);
     painter.setPen(m_theme.color(ColorRole::TextMuted));
     painter.drawText(note.adjusted(8, 0, 0, -4), Qt::AlignLeft | Qt::AlignBottom, says);
-}
-
-// Of the packet that is pointed at or chosen; from near, while time stands, of as many as have room.
-void ClusterPainter::drawNotes(QPainter& painter, const Picture& picture, const Highlight& highlight) const
-{
-    const auto isMeant = [&highlight](const PacketShape& packet) {
-        const Subject me = PacketRef{packet.id};
-        return highlight.hovered == me || highlight.selected == me;
-    };
-    const bool isNear = picture.contents && highlight.paused; // words that fly cannot be read
-    if (!isNear && std::none_of(picture.packets.begin(), picture.packets.end(), isMeant))
-        return;
-    std::vector<QRectF> taken = takenByNodes(picture);
-    for (const PacketShape& packet : picture.packets) {
-        if (isMeant(packet))
-            drawNote(painter, picture, packet, true, taken);
-    }
-    for (const PacketShape& packet : picture.packets) {
-        if (isNear && !packet.faint && !isMeant(packet) && packet.fate != Fate::Lost)
-            drawNote(painter, picture, packet, false, taken);
-    }
 }
 
 } // namespace ui::picture

@@ -37,7 +37,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     if (m_shapesOnly || isHere(highlight.hovered) || isHere(highlight.selected))
         return draw(painter, highlight);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    KeptWords words{lines, node.log, node.stretches, room, node.isDiskKnown, node.showsTerm};
+    KeptWords words{lines, node.log, node.stretches, room, node.showsTerm};
     auto& [drawnFrom, pixmap] = m_words[node.id];
     if (pixmap.isNull() || drawnFrom != words) {
         drawnFrom = std::move(words);
@@ -54,7 +54,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
 
 // Words that are too wide for their room get smaller. Only those of users, such as a name, should be so long that
 // they must be shortened too.
-void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double scale) const
+void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double scale, bool hasGround) const
 {
     constexpr double leastSqueeze = 0.75;
     const double width = sizeOfWords(words.text, words.font, scale).width();
@@ -65,8 +65,8 @@ void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double sc
     painter.scale(squeeze, squeeze);
     painter.setFont(fontOf(words.font, scale));
     painter.setPen(m_theme.color(words.color));
-    drawWords(painter, room, Qt::AlignCenter,
-              room.width() + 0.5 >= width ? words.text : QFontMetricsF(painter.font()).elidedText(words.text, Qt::ElideMiddle, room.width()));
+    const QString fitted = room.width() + 0.5 >= width ? words.text : QFontMetricsF(painter.font()).elidedText(words.text, Qt::ElideMiddle, room.width());
+    hasGround ? drawWords(painter, room, Qt::AlignCenter, fitted) : painter.drawText(room, Qt::AlignCenter | Qt::TextDontClip, fitted);
     painter.restore();
 }
 
@@ -184,15 +184,13 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
     painter.drawText(room, Qt::AlignBottom | Qt::AlignLeft, metrics.elidedText(scene::wordsOf(*cell.entry), Qt::ElideRight, room.width()));
 }
 
-// The disk: cells stand above a line, which reaches as far as the log is durable.
 void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight)
 {
     if (node.log.empty() && node.stretches.empty())
         return;
-    double durableEnd = node.logRect.left();
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.color(ColorRole::Canvas, 0.72));
-    painter.drawRoundedRect(node.logRect.adjusted(-3, -2, 3, 5), 3, 3);
+    painter.drawRoundedRect(node.logRect.adjusted(-3, -2, 3, 2), 3, 3);
     for (const Stretch& stretch : node.stretches)
         drawStretch(painter, stretch);
     for (const Cell& cell : node.log) {
@@ -203,13 +201,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
             painter.setBrush(Qt::NoBrush);
             painter.drawRoundedRect(cell.rect.adjusted(-2, -2, 2, 2), 2, 2);
         }
-        if (cell.durable)
-            durableEnd = cell.rect.right();
     }
-    const double y = node.logRect.bottom() + 2.5;
-    painter.setPen(QPen(m_theme.color(ColorRole::TextFaint), 1.4));
-    if (node.isDiskKnown && durableEnd > node.logRect.left())
-        painter.drawLine(QPointF(node.logRect.left(), y), QPointF(durableEnd, y));
 }
 
 } // namespace ui::picture

@@ -100,7 +100,9 @@ FilmScene::FilmScene(std::shared_ptr<const raft::trace::TraceStore> run, const p
     const double logs = options.script.logsWidth ? std::min(options.script.logsWidth(m_logsTheme), options.size.width() * 0.45) : 0;
     m_look.size = QSizeF(options.size) - QSizeF(std::round(logs), std::min(footNeeded(), options.size.height() * 0.6));
     m_look.scale = theme.scale();
-    m_look.areLogsInView = logs > 0;
+    m_look.header = &m_history.store().header();
+    if (logs > 0)
+        m_look.logs = options.script.logsRoom({std::round(logs), m_look.size.height()}, m_logsTheme);
     m_look.fade = Duration(static_cast<std::int64_t>(fadeSeconds * options.rate * 1e6));
 }
 
@@ -120,6 +122,11 @@ QImage FilmScene::at(const Shot& shot)
     m_look.isSlow = shot.isHeld || m_options.rate <= scene::fastestSlowMotion;
     m_look.frame = Duration(shot.isHeld ? 0 : static_cast<std::int64_t>(windowFrameSeconds * m_options.rate * 1e6)); // flows where the window would show them
     m_look.news = m_news.at(m_history.store(), state.n, shot.at, shot.isHeld ? 0 : m_options.rate);
+    m_look.focus.reset();
+    if (card && shot.isHeld && !card->focus.empty())
+        m_look.focus = scene::Focus{scene::Focus::Source::Sentence, card->focus};
+    m_look.hasRows = m_look.show.logs || (card ? card->hasRows : std::nullopt).value_or(!script.drawLogs);
+    m_look.logs.mayCount = !card || !shot.isHeld || card->question.isEmpty();
     picture::Picture picture = pictureOf(state, shot.seconds);
     if (card && card->edit)
         card->edit(picture, shot.isHeld);
@@ -133,10 +140,7 @@ QImage FilmScene::at(const Shot& shot)
         painter.save();
         painter.translate(m_look.size.width(), 0);
         painter.setClipRect(QRectF(QPointF(), room));
-        scene::LogNews news = m_look.news;
-        if (shot.isHeld || m_options.rate <= scene::fastestSlowMotion)
-            news.overlays = scene::recentOverlays(state, m_history.store().header(), shot.at);
-        script.drawLogs(painter, room, state, news, m_logsTheme);
+        script.drawLogs(painter, room, state, picture::sceneOf(state, m_look), m_logsTheme);
         painter.fillRect(QRectF(0, 0, 1, room.height()), m_theme.color(ColorRole::Border));
         painter.restore();
     }
@@ -165,7 +169,7 @@ void FilmScene::readHeadline(std::uint64_t last)
 // Nodes glide to their sides of a partition and back, as in the window.
 picture::Picture FilmScene::pictureOf(const raft::trace::ClusterState& state, double seconds)
 {
-    const auto places = placesFor(state, sidesOf(state), m_look.layout.arrangement == picture::Arrangement::Ring);
+    const auto places = picture::orderOf(state, m_look.layout.arrangement);
     if (std::exchange(m_places, places) != places && !m_shown.nodes.empty()) {
         m_look.before.clear();
         for (const picture::NodeShape& node : m_shown.nodes)

@@ -26,6 +26,8 @@ struct FilmCard {
     QString note{};       // below it, in smaller type
     QString question{};   // or the answer, or the takeaway
     bool repeats = false; // The caption was on the previous card, so only the rest takes time to read.
+    std::vector<raft::NodeId> focus{}; // while the film stands still
+    std::optional<bool> hasRows{};     // if the lesson says which parts the picture has
     // What the lesson changes in the picture, and draws over it, until the next card.
     std::function<void(picture::Picture&, bool isHeld)> edit{};
     std::function<void(QPainter&, const picture::Picture&, const raft::trace::ClusterState&, const Theme&,
@@ -40,9 +42,10 @@ struct FilmScript {
     std::vector<FilmCard> cards{}; // in the order of their events
     // The lesson staged the events up to here. Their headlines would tell of its commands, so there are none.
     std::uint64_t stagedUntil = 0;
-    // The logs stand beside the picture if both are set.
+    // The logs stand beside the picture if these are set.
     std::function<double(const Theme&)> logsWidth{};
-    std::function<void(QPainter&, QSizeF, const raft::trace::ClusterState&, const scene::LogNews&,
+    std::function<scene::LogsRoom(QSizeF, const Theme&)> logsRoom{};
+    std::function<void(QPainter&, QSizeF, const raft::trace::ClusterState&, const scene::Scene&,
                        const Theme&)>
         drawLogs{};
 };

@@ -3,6 +3,7 @@ raftarium_library(ui_logs COLD
   SOURCES
     cellsprites.cpp
     cellsprites.h
+    focuspainting.cpp
     logsfates.cpp
     logsgeometry.cpp
     logsgeometry.h
@@ -11,7 +12,7 @@ raftarium_library(ui_logs COLD
     logsscrolling.cpp
     logsview.cpp
     logsview.h
-    mechanismpainting.cpp
+    measures.cpp
     minimap.cpp
     minimap.h
     minimapview.cpp

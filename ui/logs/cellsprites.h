@@ -22,12 +22,13 @@ public:
     void draw(QPainter& painter, const CellShape& cell, const std::function<void(QPainter&)>& paint);
 
 private:
-    using Look = std::tuple<raft::Term, bool, bool, bool, bool, bool, long>;
+    using Look = std::tuple<raft::Term, bool, bool, bool, bool, bool, long, std::string>;
 
     std::map<Look, QPixmap> m_pixmaps;
     Theme m_theme;
     Measures m_measures;
     double m_ratio = 0;
+    QString m_termWord; // It changes with the language.
 };
 
 } // namespace ui::logs

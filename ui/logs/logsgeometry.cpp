@@ -22,35 +22,67 @@ double leftOf(Index index, const Measures& m, double scrollX)
     return m.labelWidth + column * m.pitch() - scrollX;
 }
 
+QRectF cellAt(Index index, double rowTop, const Measures& m, double scrollX)
+{
+    return {leftOf(index, m, scrollX), m.cellTop(rowTop), m.cellWidth, m.cell};
+}
+
+bool isVisible(Index index, const Layout& layout)
+{
+    return index >= layout.first && index <= layout.last;
+}
+
+// The cells that the check compares are framed alike, in the strip and in the receiver's row.
+void addStrip(Layout& layout, const scene::Strip& words, const Measures& m, double scrollX)
+{
+    const scene::Overlay& request = words.request;
+    StripShape strip{words, layout.footerTop + static_cast<double>(m.notes) * m.line, {}, {}, {}};
+    const auto receiver = std::ranges::find(layout.rows, request.to, &RowShape::node);
+    const auto carried = [&](Index index) { return cellAt(index, strip.top + m.line, m, scrollX); };
+    const auto frame = [&](Index index, FramedCell::Tone tone) {
+        if (receiver != layout.rows.end() && isVisible(index, layout))
+            layout.frames.push_back({cellAt(index, receiver->top, m, scrollX), tone});
+    };
+    if (isVisible(request.prevLogIndex, layout))
+        strip.previous = CellShape{.index = request.prevLogIndex, .term = request.prevLogTerm, .rect = carried(request.prevLogIndex), .entry = {}};
+    if (request.verdict != scene::Overlay::Verdict::OldTerm)
+        frame(request.prevLogIndex, toneOf(request.verdict));
+    for (std::size_t i = 0; i < request.entries.size(); ++i) {
+        const EntryPtr& entry = request.entries[i];
+        if (const Index index = request.prevLogIndex + (i + 1); isVisible(index, layout))
+            strip.entries.push_back({.index = index, .term = entry->term, .rect = carried(index), .durable = true, .configures = entry->type == EntryType::Configuration, .entry = entry});
+    }
+    if (request.replaced && isVisible(request.replaced->first, layout))
+        strip.conflict = carried(request.replaced->first);
+    layout.strip = std::move(strip);
+}
+
+void addFocus(Layout& layout, const scene::Scene& scene, const Measures& m, double scrollX)
+{
+    const auto middleOf = [&](Index index) { return isVisible(index, layout) ? std::optional(leftOf(index, m, scrollX) + m.cellWidth / 2) : std::nullopt; };
+    const bool isUsual = scene.focus.source == scene::Focus::Source::Usual;
+    for (RowShape& row : layout.rows) {
+        row.isInFocus = isUsual ? scene.strip && scene.strip->request.to == row.node : scene.focus.has(row.node);
+        if (const auto mark = std::ranges::find(scene.marks, row.node, &scene::ProgressMark::follower); mark != scene.marks.end()) {
+            row.next = middleOf(mark->next);
+            row.match = middleOf(mark->match);
+        }
+        if (scene.counted && isVisible(scene.counted->index, layout) && std::ranges::count(scene.counted->holders, row.node) > 0)
+            layout.frames.push_back({cellAt(scene.counted->index, row.top, m, scrollX)});
+    }
+    layout.notes = scene.logNotes;
+    if (scene.strip)
+        addStrip(layout, *scene.strip, m, scrollX);
+}
+
 void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, const Measures& m, double scrollX)
 {
-    const auto inLane = [&](Index index, Term term) {
-        constexpr double rim = 2; // for the frame around them
-        const QRectF rect = m.lane > 0 ? QRectF(leftOf(index, m, scrollX), row.top + rim, m.cellWidth, m.lane - 2 * rim)
-                                       : QRectF(leftOf(index, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
-        return CellShape{.index = index, .term = term, .rect = rect, .durable = true, .entry = {}};
-    };
-    const auto isVisible = [&](Index index) { return index >= layout.first && index <= layout.last; };
     if (const auto found = news.overwrites.find(row.node); found != news.overwrites.end()) {
         row.overwriteStrength = found->second.strength;
         for (const auto& [index, entry] : found->second.entries) {
-            const QRectF place(leftOf(index, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
-            const QRectF below(place.left(), place.bottom() + 1, m.cellWidth, m.strip - 1);
-            if (isVisible(index) && index > row.foldedTo)
-                row.overwritten.push_back({.index = index, .term = entry->term, .rect = m.namesMarks ? below : place, .entry = entry});
+            if (isVisible(index, layout) && index > row.foldedTo)
+                row.overwritten.push_back({.index = index, .term = entry->term, .rect = cellAt(index, row.top, m, scrollX), .durable = true, .entry = entry});
         }
-    }
-    if (const auto found = news.overlays.find(row.node); found != news.overlays.end()) {
-        const scene::Overlay& request = found->second;
-        OverlayShape overlay{request.verdict, {}, {}, scene::wordsOf(request)};
-        if (isVisible(request.prevLogIndex))
-            overlay.previous = inLane(request.prevLogIndex, request.prevLogTerm);
-        for (std::size_t i = 0; i < request.terms.size(); ++i) {
-            if (const Index index = request.prevLogIndex + (i + 1); isVisible(index))
-                overlay.entries.push_back(inLane(index, request.terms[i]));
-        }
-        if (overlay.previous || !overlay.entries.empty())
-            row.overlay = std::move(overlay);
     }
     if (const auto found = news.commits.find(row.node); found != news.commits.end()) {
         row.commitStrength = found->second.strength;
@@ -63,6 +95,12 @@ void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, co
 
 } // namespace
 
+FramedCell::Tone toneOf(scene::Overlay::Verdict verdict)
+{
+    using enum scene::Overlay::Verdict;
+    return verdict == Match ? FramedCell::Tone::Good : verdict == Open ? FramedCell::Tone::Open : FramedCell::Tone::Bad;
+}
+
 const NodeState* comparedWith(const ClusterState& state)
 {
     if (const NodeState* leader = state.leader())
@@ -70,16 +108,6 @@ const NodeState* comparedWith(const ClusterState& state)
     const auto rank = [](const NodeState& node) { return std::tuple(node.up, node.commitIndex, node.log.lastTerm(), node.log.lastIndex()); };
     const auto best = std::max_element(state.nodes.begin(), state.nodes.end(), [&](const NodeState& a, const NodeState& b) { return rank(a) < rank(b); });
     return best == state.nodes.end() ? nullptr : &*best;
-}
-
-std::vector<const NodeState*> rowsOf(const ClusterState& state)
-{
-    std::vector<const NodeState*> rows;
-    for (const NodeState& node : state.nodes)
-        rows.push_back(&node);
-    if (rows.size() > fewRows)
-        std::ranges::stable_partition(rows, [](const NodeState* node) { return node->up && node->role == Role::Leader; });
-    return rows;
 }
 
 Index lastIndexOf(const ClusterState& state)
@@ -101,7 +129,7 @@ std::uint64_t skippedFor(Index last)
     return last.value() < 4 * step ? 0 : (last.value() / step - 1) * step;
 }
 
-Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY, const scene::LogNews& news)
+Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY, const scene::Scene& scene)
 {
     Layout layout;
     const double room = std::max(0.0, viewport.width() - m.labelWidth);
@@ -112,25 +140,21 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     for (Index i = layout.first; i <= layout.last; i = i.next())
         layout.ticks.emplace_back(i, leftOf(i, m, scrollX) + m.cellWidth / 2);
 
-    const NodeState* const leader = state.leader();
-    const NodeState* const compared = comparedWith(state);
-    const bool hasEntries = !lastIndexOf(state).isZero();
     const scene::LostWrites lost(state);
     const bool isLong = lastIndexOf(state).value() > longLog;
     double top = m.headerHeight - scrollY;
-    bool hasNamedQuiet = false;
-    for (const NodeState* each : rowsOf(state)) {
-        const NodeState& node = *each;
+    layout.footerTop = std::min(m.headerHeight + static_cast<double>(state.nodes.size()) * m.rowHeight, viewport.height() - m.footer());
+    for (const NodeState& node : state.nodes) {
         RowShape row;
         row.node = node.id;
         row.term = node.currentTerm;
         row.up = node.up;
-        row.isLeader = leader && node.up && node.role == Role::Leader && node.currentTerm == leader->currentTerm; // A broken Raft can have two.
+        row.isLeader = node.up && node.role == Role::Leader;
         row.top = top;
         row.foldedTo = node.log.baseIndex();
         row.snapshotTo = scene::snapshotEndOf(node);
         top += m.rowHeight;
-        if (row.top + m.rowHeight < m.headerHeight || row.top > viewport.height()) {
+        if (row.top + m.rowHeight < m.headerHeight || row.top > layout.footerTop) {
             layout.rows.push_back(std::move(row));
             continue;
         }
@@ -140,18 +164,16 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             CellShape cell;
             cell.index = i;
             cell.term = node.log.at(i)->term;
-            cell.rect = QRectF(leftOf(i, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
+            cell.rect = cellAt(i, row.top, m, scrollX);
             cell.configures = node.log.at(i)->type == EntryType::Configuration;
             cell.isLost = std::ranges::count(lostHere, i) > 0;
             cell.committed = i <= node.commitIndex && !cell.isLost;
             cell.durable = i <= node.durableIndex;
-            // What the other one holds only in a snapshot was committed: nothing to compare.
-            cell.differs = compared && compared->id != node.id && i >= compared->log.baseIndex() && compared->log.termAt(i) != cell.term;
-            if (m.hasCommands())
+            if (m.notation.command != Notation::Command::None)
                 cell.entry = node.log.at(i);
             row.cells.push_back(cell);
         }
-        addNews(row, news, layout, m, scrollX);
+        addNews(row, scene.news, layout, m, scrollX);
         const auto block = [&](Index from, Index last) {
             const double left = leftOf(from, m, scrollX);
             return QRectF(left, m.cellTop(row.top), leftOf(last, m, scrollX) + m.cellWidth - left, m.cell);
@@ -164,37 +186,18 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             const double share = static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total);
             row.arriving = ArrivingShape{block(node.log.lastIndex().next(), node.incoming->index), std::clamp(share, 0.0, 1.0), node.incoming->index};
         }
-        row.showsRuns = isLong && !m.hasCommands();
-        if (const Index last = node.log.lastIndex(); last < compared->log.lastIndex() && !row.arriving && (isLong || last.next() < layout.first)) {
-            const QRectF inView(m.labelWidth, row.top, room, m.rowHeight);
-            row.lag = LagShape{last, distance(last, compared->log.lastIndex()), block(last.next(), compared->log.lastIndex()) & inView};
-        }
-        row.durableFrom = std::max(m.labelWidth, leftOf(node.log.firstIndex(), m, scrollX));
-        row.durableTo = node.durableIndex.isZero() ? row.durableFrom
-                                                   : std::max(row.durableFrom, leftOf(node.durableIndex, m, scrollX) + m.cellWidth);
-        const auto markAt = [&](Index index) { return IndexMark{index, leftOf(index, m, scrollX) + m.cellWidth / 2}; };
-        row.claimsToLead = node.up && node.role == Role::Leader;
-        if (node.up && !node.log.lastIndex().isZero())
-            row.commit = markAt(node.commitIndex);
-        for (const scene::CommitCount& count : scene::commitCountsOf(node, state))
-            row.counts.push_back({count, markAt(count.index).x});
-        if (leader && !row.isLeader && hasEntries) {
-            for (const ProgressView& progress : leader->progress) {
-                if (progress.peer != node.id)
-                    continue;
-                row.next = markAt(std::max(progress.next, Index(1)));
-                row.match = markAt(progress.match);
-                row.namesProgress = progress.match != leader->log.lastIndex() || !std::exchange(hasNamedQuiet, true);
-            }
-        }
+        row.showsRuns = isLong && !m.notation.namesTerm;
+        if (node.log.lastIndex() < layout.first && !row.arriving)
+            row.endsBefore = node.log.lastIndex();
         layout.rows.push_back(std::move(row));
     }
+    addFocus(layout, scene, m, scrollX);
     return layout;
 }
 
 std::vector<CellShape> runsOf(const std::vector<CellShape>& cells)
 {
-    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.differs, cell.isLost); };
+    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.isLost); };
     std::vector<CellShape> runs;
     for (const CellShape& cell : cells) {
         if (!runs.empty() && !cell.configures && lookOf(runs.back()) == lookOf(cell))
@@ -202,6 +205,8 @@ std::vector<CellShape> runsOf(const std::vector<CellShape>& cells)
         else
             runs.push_back(cell);
     }
+    for (std::size_t i = 1; i < runs.size(); ++i)
+        runs[i].repeatsTerm = runs[i].term == runs[i - 1].term;
     return runs;
 }
 
@@ -221,6 +226,8 @@ QRectF placeLabel(double width, double x, const QRectF& line, const std::vector<
 
 Subject Layout::subjectAt(QPointF point, const Measures& measures) const
 {
+    if (point.y() >= footerTop)
+        return strip && point.y() >= strip->top && point.y() < footerTop + measures.footer() ? Subject(PacketRef{strip->words.request.packet}) : Subject();
     for (const RowShape& row : rows) {
         if (point.y() < std::max(row.top, measures.headerHeight) || point.y() >= row.top + measures.rowHeight)
             continue;

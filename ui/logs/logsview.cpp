@@ -3,11 +3,11 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
-#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimapview.h"
 #include "ui/session/session.h"
+#include "ui/session/sessionfocus.h"
 #include "ui/session/standing.h"
 #include "ui/theme/thememanager.h"
 
@@ -25,36 +25,6 @@
 namespace ui {
 
 using namespace raft::trace;
-
-namespace {
-
-// With room for the longest name and its crown.
-logs::Measures measuresFor(const ClusterState& state, const Theme& theme, int zoom)
-{
-    logs::Measures measures = logs::measuresOf(theme, zoom);
-    const QFontMetricsF metrics(theme.font(FontRole::BodyStrong));
-    for (const NodeState& node : state.nodes) {
-        if (node.id.size() > 3)
-            measures.labelWidth = std::max(measures.labelWidth, std::ceil(metrics.horizontalAdvance(text::of(node.id)) + theme.size(SizeRole::IconSmall)) + 18);
-    }
-    return measures;
-}
-
-// Of the widest command. A log that is too long for any window to show its commands is not read.
-double commandWidth(const ClusterState& state, const Theme& theme)
-{
-    constexpr std::uint64_t mostRead = 40;
-    const QFontMetricsF metrics(theme.font(FontRole::Small));
-    const NodeState* node = logs::comparedWith(state);
-    double width = 0;
-    if (!node || logs::lastIndexOf(state).value() > mostRead)
-        return width;
-    for (raft::Index i = node->log.firstIndex(); i <= node->log.lastIndex(); i = i.next())
-        width = std::max(width, metrics.horizontalAdvance(scene::wordsOf(*node->log.at(i))));
-    return width;
-}
-
-} // namespace
 
 LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     : QAbstractScrollArea(parent), m_session(session), m_themes(themes), m_minimap(new MinimapView(session, themes, this)), m_field(new QLineEdit(this))
@@ -108,28 +78,37 @@ void LogsView::changeEvent(QEvent* event)
 
 QSize LogsView::sizeHint() const
 {
-    const double twoLines = showsMechanism() ? logs::fullRow : 50; // a cell with its term above its command, and the marks below it
     const std::size_t rows = m_session.state().nodes.size();
-    return {440, heightWith(rows <= logs::fewRows ? twoLines : lowRow, rows)};
+    return {440, rows <= logs::fewRows ? namedHeight() : heightWith(lowRow, rows)};
 }
 
 int LogsView::namedHeight() const
 {
     const std::size_t rows = m_session.state().nodes.size();
-    return rows <= logs::fewRows && showsMechanism() ? heightWith(logs::namedRow, rows) : readableHeight();
+    const Theme& theme = m_themes.theme();
+    return rows <= logs::fewRows ? static_cast<int>(logs::heightFor(rows, theme, hasFooter()) + theme.size(SizeRole::ScrollBar)) : readableHeight();
 }
 
-bool LogsView::showsMechanism() const
+bool LogsView::hasFooter() const
 {
-    return m_session.header().knows(Known::Progress);
+    return m_session.header().knows(Known::Messages) && m_session.header().knows(Known::Logs) && !m_isPlain;
 }
 
-raft::Index LogsView::lastShownIndex() const
+scene::LogsRoom LogsView::room() const
 {
-    raft::Index last = logs::lastIndexOf(m_session.state());
-    for (const auto& [node, overwrite] : news().overwrites)
-        last = overwrite.entries.empty() ? last : std::max(last, overwrite.entries.back().first);
-    return last;
+    return {m_measures.notes, m_measures.hasStrip, !m_isWithheld};
+}
+
+// An entry that has just been deleted keeps its column.
+logs::Contents LogsView::contents() const
+{
+    logs::Contents contents = logs::contentsOf(m_session.state());
+    contents.hasFooter = hasFooter();
+    if (!m_session.isOpen())
+        return contents;
+    for (const auto& [node, overwrite] : m_news.at(*m_session.trace(), m_session.state().n, m_session.playhead(), rateOfScene(m_session)).overwrites)
+        contents.last = overwrite.entries.empty() ? contents.last : std::max(contents.last, overwrite.entries.back().first);
+    return contents;
 }
 
 int LogsView::readableHeight() const
@@ -151,17 +130,7 @@ void LogsView::measure()
     const std::size_t rows = m_session.state().nodes.size();
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 // it may come at any time
                                         : horizontalScrollBar()->sizeHint().height();
-    const int room = height() - 2 * frameWidth() - map;
-    const raft::Index last = lastShownIndex();
-    const auto fittedIn = [&](double high) {
-        const logs::Measures usual = (showsMechanism() ? logs::fittedWithLanes : logs::fitted)(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, high);
-        const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > high;
-        return scrollsDown ? usual : logs::grown(usual, m_zoom, rows, last, QSizeF(width() - 2 * frameWidth(), high), commandWidth(m_session.state(), m_themes.theme()));
-    };
-    m_measures = fittedIn(room + map - 4); // Logs that fit need no strip.
-    if (logs::contentWidth(last, m_measures) > width() - 2 * frameWidth())
-        m_measures = fittedIn(room);
-    m_measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
+    m_measures = logs::measuresFor(contents(), m_themes.theme(), QSizeF(width() - 2 * frameWidth(), height() - 2 * frameWidth() - map), m_zoom);
 }
 
 void LogsView::updateScrollBars()
@@ -170,7 +139,7 @@ void LogsView::updateScrollBars()
     const QSize room = viewport()->size();
     const ClusterState& state = m_session.state();
     const double width = logs::contentWidth(logs::lastIndexOf(state), m_measures);
-    const double height = m_measures.headerHeight + static_cast<double>(state.nodes.size()) * m_measures.rowHeight;
+    const double height = m_measures.headerHeight + static_cast<double>(state.nodes.size()) * m_measures.rowHeight + m_measures.footer();
     QScrollBar* across = horizontalScrollBar();
     QScrollBar* down = verticalScrollBar();
     const auto range = [](double content, int size) { return std::max(0, static_cast<int>(std::min(content, 2e9)) - size); };
@@ -183,14 +152,16 @@ void LogsView::updateScrollBars()
     down->setSingleStep(static_cast<int>(m_measures.rowHeight / 2));
     down->setRange(0, range(height, room.height()));
     if (m_following) {
-        // It follows a repair too, which moves to the left.
+        // It follows a repair too, which moves to the left. Nothing moves under the pointer.
         double x = across->maximum();
-        for (const auto& [node, overlay] : news().overlays) {
+        if (x > 0 && m_session.hovered() != Subject() && m_hasFollowedRepair)
+            x = across->value();
+        else if (const auto strip = x > 0 && m_session.hovered() == Subject() ? sceneNow().strip : std::nullopt) {
             constexpr double columnsBefore = 3;
-            const double column = static_cast<double>(overlay.prevLogIndex.value()) - static_cast<double>(m_measures.skipped) - columnsBefore;
-            if (overlay.verdict != scene::Overlay::Verdict::Match || overlay.until == raft::Time())
-                x = std::clamp(column * pitch, 0.0, x);
+            const double column = static_cast<double>(strip->request.prevLogIndex.value()) - static_cast<double>(m_measures.skipped) - columnsBefore;
+            x = std::clamp(column * pitch, 0.0, x);
         }
+        m_hasFollowedRepair = x < across->maximum();
         across->setValue(static_cast<int>(x));
     }
     placeMinimap();
@@ -226,40 +197,36 @@ void LogsView::goTo(raft::Index index)
     viewport()->update();
 }
 
-scene::LogNews LogsView::news() const
+scene::Scene LogsView::sceneNow() const
 {
     if (!m_session.isOpen())
         return {};
-    const ClusterState& state = m_session.state();
-    const double rate = m_session.isRunning() && !m_session.isStepping() ? m_session.shownRate() : 0;
-    scene::LogNews news = m_news.at(*m_session.trace(), state.n, m_session.playhead(), rate);
-    if (m_isPlain || rate > scene::fastestSlowMotion)
-        return news;
-    news.overlays = scene::recentOverlays(state, m_session.header(), m_session.playhead());
-    if (const auto* selected = std::get_if<PacketRef>(&m_session.selected()))
-        scene::addOverlay(news.overlays, selected->packet, state, m_session.header());
-    if (const auto step = m_session.toldStep(); step && !state.ended.empty() && state.ended.back().event == step->first)
-        scene::addOverlay(news.overlays, state.ended.back().packet.id, state, m_session.header());
-    return news;
+    if (m_scene)
+        return m_scene();
+    const double rate = rateOfScene(m_session);
+    scene::Viewing viewing;
+    viewing.playhead = m_session.playhead();
+    viewing.isSlow = rate <= scene::fastestSlowMotion;
+    viewing.focus = focusIn(m_session);
+    viewing.news = m_news.at(*m_session.trace(), m_session.state().n, viewing.playhead, rate);
+    viewing.logs = room();
+    viewing.header = &m_session.header();
+    viewing.progress = m_session.header().knows(Known::Progress);
+    return scene::sceneOf(m_session.state(), viewing);
 }
 
 logs::Layout LogsView::layoutNow() const
 {
-    return layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value());
+    return layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value(), sceneNow());
 }
 
-logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const
+logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY, const scene::Scene& scene) const
 {
-    logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, news());
+    logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, scene);
     addFates(layout);
     for (logs::RowShape& row : layout.rows) {
-        if (!showsMechanism() || m_isPlain)
-            row.next = row.match = row.commit = std::nullopt;
-        if (!m_session.header().knows(Known::Rules) || m_isPlain || m_isWithheld)
-            row.counts.clear();
         if (m_session.header().knows(Known::Disks))
             continue;
-        row.durableTo = row.durableFrom; // neither the disk's line nor hatching
         const raft::trace::NodeState* node = infersCommits(m_session.header()) ? m_session.state().node(row.node) : nullptr;
         for (logs::CellShape& cell : row.cells) {
             cell.durable = true;
@@ -277,9 +244,10 @@ void LogsView::paintEvent(QPaintEvent*)
     QPainter painter(viewport());
     const Theme& theme = m_themes.theme();
     m_sprites.use(theme, m_measures, viewport()->devicePixelRatioF());
-    logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered(), m_session.selectedNode()}, &m_sprites)
-        .draw(layoutNow());
-    m_showsNews = !news().isEmpty();
+    const scene::Scene scene = sceneNow();
+    logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered()}, &m_sprites)
+        .draw(layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value(), scene));
+    m_showsNews = !scene.news.isEmpty() || scene.strip;
     if (logs::lastIndexOf(m_session.state()).isZero())
         drawEmpty(painter);
     m_focusFrame.paint(painter, viewport()->rect(), theme);
@@ -288,7 +256,7 @@ void LogsView::paintEvent(QPaintEvent*)
 void LogsView::drawEmpty(QPainter& painter) const
 {
     const Theme& theme = m_themes.theme();
-    const QRectF room = QRectF(viewport()->rect()).adjusted(m_measures.labelWidth + theme.scaled(8), m_measures.headerHeight, -theme.scaled(12), 0);
+    const QRectF room = QRectF(viewport()->rect()).adjusted(m_measures.labelWidth + theme.scaled(8), m_measures.headerHeight, -theme.scaled(12), -m_measures.footer());
     painter.setFont(theme.font(FontRole::Small));
     painter.setPen(theme.color(ColorRole::TextMuted));
     const bool canAppend = m_session.hasCluster() && m_session.unsupported(raft::cluster::command::AppendCommand{}).isEmpty();
@@ -301,12 +269,13 @@ void LogsView::drawEmpty(QPainter& painter) const
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    logs::Measures measures = measuresFor(m_session.state(), theme, m_zoom);
-    if (const auto laned = logs::fittedWithLanes(measures, m_session.state().nodes.size(), size.height()); laned.lane > 0 && showsMechanism())
-        measures = laned;
-    measures = logs::grown(measures, m_zoom, m_session.state().nodes.size(), lastShownIndex(), size, commandWidth(m_session.state(), theme));
-    measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
-    const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
+    const scene::Scene scene = sceneNow();
+    logs::Contents shown = contents();
+    shown.hasFooter = scene.strip || !scene.logNotes.empty();
+    logs::Measures measures = logs::measuresFor(shown, theme, size, m_zoom);
+    measures.notes = std::max(measures.notes, scene.logNotes.size());
+    measures.hasStrip = measures.hasStrip || scene.strip;
+    const double height = measures.headerHeight + static_cast<double>(shown.rows) * measures.rowHeight + measures.footer();
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;
     const double pitch = measures.pitch();
@@ -314,7 +283,7 @@ void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
     const double column = m_following ? most : std::min(most, std::floor(horizontalScrollBar()->value() / m_measures.pitch()));
     painter.save();
     painter.scale(share, share);
-    logs::LogsPainter(painter, theme, measures, room, {}).draw(layOut(measures, room, column * pitch, 0));
+    logs::LogsPainter(painter, theme, measures, room, {}).draw(layOut(measures, room, column * pitch, 0, scene));
     painter.restore();
 }
 
@@ -371,21 +340,21 @@ void LogsView::wheelEvent(QWheelEvent* event)
 
 void LogsView::moveSelection(int columns, int rows)
 {
-    const std::vector<const NodeState*> nodes = logs::rowsOf(m_session.state());
+    const std::vector<NodeState>& nodes = m_session.state().nodes;
     if (nodes.empty())
         return;
     std::ptrdiff_t row = 0;
-    raft::Index index = nodes.front()->log.lastIndex();
+    raft::Index index = nodes.front().log.lastIndex();
     if (const auto* entry = std::get_if<EntryRef>(&m_session.selected()))
         index = entry->index;
     if (const auto node = m_session.selectedNode()) {
         for (std::size_t i = 0; i < nodes.size(); ++i) {
-            if (nodes[i]->id == *node)
+            if (nodes[i].id == *node)
                 row = static_cast<std::ptrdiff_t>(i);
         }
     }
     row = std::clamp<std::ptrdiff_t>(row + rows, 0, static_cast<std::ptrdiff_t>(nodes.size()) - 1);
-    const NodeState& node = *nodes[static_cast<std::size_t>(row)];
+    const NodeState& node = nodes[static_cast<std::size_t>(row)];
     const auto wanted = static_cast<std::int64_t>(index.value()) + columns;
     const auto last = static_cast<std::int64_t>(node.log.lastIndex().value());
     if (last == 0) {
@@ -460,15 +429,17 @@ QString LogsView::explainMark(const logs::Layout& layout, QPointF point) const
     constexpr double reach = 7;
     for (const logs::RowShape& row : layout.rows) {
         for (const logs::CellShape& cell : row.overwritten) {
-            if (cell.rect.contains(point))
+            const bool isReplaced = !row.cells.empty() && cell.index <= row.cells.back().index;
+            const QRectF corner(cell.rect.topRight() - QPointF(2 * reach, reach), QSizeF(2 * reach, 2 * reach));
+            if ((isReplaced ? corner : cell.rect).contains(point))
                 return scene::aboutOverwritten(cell.index, *cell.entry);
         }
         const double belowCells = point.y() - (m_measures.cellTop(row.top) + m_measures.cell);
-        if (belowCells < 0 || belowCells > m_measures.rowHeight - m_measures.cell - m_measures.lane)
+        if (std::abs(belowCells) > reach)
             continue;
-        if (row.next && std::abs(row.next->x - point.x()) <= reach)
+        if (row.next && std::abs(*row.next - point.x()) <= reach)
             return scene::aboutNextIndex();
-        if (row.match && std::abs(row.match->x - point.x()) <= reach)
+        if (row.match && std::abs(*row.match - point.x()) <= reach)
             return scene::aboutMatchIndex();
     }
     return {};
@@ -504,7 +475,7 @@ QString LogsView::itemName(int item) const
 {
     if (item < 0 || item >= itemCount())
         return {};
-    const NodeState& node = *logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)];
+    const NodeState& node = m_session.state().nodes[static_cast<std::size_t>(item)];
     if (node.log.lastIndex().isZero() && !m_session.header().knows(Known::Logs))
         return tr("Log of %1: unknown").arg(text::of(node.id));
     if (node.log.lastIndex().isZero())
@@ -526,13 +497,13 @@ QRect LogsView::itemRect(int item) const
 
 bool LogsView::isItemSelected(int item) const
 {
-    return item >= 0 && item < itemCount() && m_session.selectedNode() == logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)]->id;
+    return item >= 0 && item < itemCount() && m_session.selectedNode() == m_session.state().nodes[static_cast<std::size_t>(item)].id;
 }
 
 void LogsView::selectItem(int item)
 {
     if (item >= 0 && item < itemCount())
-        m_session.select(NodeRef{logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)]->id});
+        m_session.select(NodeRef{m_session.state().nodes[static_cast<std::size_t>(item)].id});
 }
 
 } // namespace ui

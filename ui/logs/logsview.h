@@ -29,7 +29,7 @@ public:
 
     QSize sizeHint() const override; // as high as its rows
     int readableHeight() const;      // rows whose terms can just be read: all of a small cluster, else five
-    int namedHeight() const;         // rows whose marks have their names; of a large cluster, the readable height
+    int namedHeight() const;         // rows with commands, the notes and the strip; of a large cluster, the readable height
     QSize minimumSizeHint() const override { return {200, 90}; } // a small window has other docks too
 
     void goTo(raft::Index index); // scrolls there, and no longer follows
@@ -41,6 +41,10 @@ public:
     void setMarksFates(bool marks);
     void setWithheld(bool isWithheld); // The marks could answer a lesson's question.
     void setPlain(bool isPlain);       // for a beginner, who has not met the indexes yet
+    // The picture and the logs share one scene, and with it one focus. Without a source, the logs make their own.
+    void setScene(std::function<scene::Scene()> source) { m_scene = std::move(source); }
+    scene::LogsRoom room() const;
+    void refresh();
     void load(const QSettings& settings); // the zoom and the marks
     void save(QSettings& settings) const;
     const MinimapView& minimap() const { return *m_minimap; }
@@ -99,12 +103,11 @@ private:
     void drawEmpty(QPainter& painter) const;
     QString explainSnapshot(const raft::NodeId& id) const;
     QString explainMark(const logs::Layout& layout, QPointF point) const; // one that cannot be selected; empty if there is none
-    scene::LogNews news() const;
-    bool showsMechanism() const;
-    raft::Index lastShownIndex() const; // of an entry, also one that has just been overwritten
-    void refresh();
+    scene::Scene sceneNow() const;
+    bool hasFooter() const;
+    logs::Contents contents() const;
     logs::Layout layoutNow() const;
-    logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const;
+    logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY, const scene::Scene& scene) const;
     void addFates(logs::Layout& layout) const;
     static QString fateWords(const logs::Layout& layout, const EntryRef& entry); // a line for a tool tip, if it has a mark
     void moveSelection(int columns, int rows);
@@ -114,6 +117,7 @@ private:
     logs::Measures m_measures;
     logs::CellSprites m_sprites;
     mutable scene::NewsReader m_news;
+    std::function<scene::Scene()> m_scene;
     bool m_showsNews = false;
     MinimapView* m_minimap;
     QLineEdit* m_field; // asks for an index
@@ -121,6 +125,7 @@ private:
     WheelSteps m_wheel;
     bool m_marksFates = false, m_isWithheld = false, m_isPlain = false;
     bool m_following = true;
+    bool m_hasFollowedRepair = false; // away from the end of the logs
     FocusFrame m_focusFrame;
 };
 

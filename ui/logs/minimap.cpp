@@ -81,9 +81,8 @@ void Minimap::update(const ClusterState& state, int columns)
         m_lanes.clear();
     m_lanes.resize(state.nodes.size());
     const NodeState* compared = comparedWith(state);
-    const std::vector<const NodeState*> rows = rowsOf(state);
     for (std::size_t i = 0; i < m_lanes.size(); ++i) {
-        const NodeState& node = *rows[i];
+        const NodeState& node = state.nodes[i];
         Lane& lane = m_lanes[i];
         if (lane.node != node.id)
             lane = {node.id, {}, 0, {}, {}, {}, {}};

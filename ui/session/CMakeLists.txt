@@ -10,6 +10,7 @@ raftarium_library(ui_session
     session.cpp
     session.h
     sessioncommands.cpp
+    sessionfocus.cpp
     sessionsteps.cpp
     sessiontravel.cpp
     stepper.cpp

@@ -16,10 +16,10 @@ using ui::picture::Arrangement;
 
 namespace {
 
-// What the picture shows of the messages.
+// What the picture shows of the messages and the logs.
 void declareFilters(const WindowContext& context)
 {
-    const ActionMenu menu(context.actions, "view/messages", QT_TRANSLATE_NOOP("app::actions", "Messages in the picture"));
+    const ActionMenu menu(context.actions, "view/messages", QT_TRANSLATE_NOOP("app::actions", "Show in the picture"));
     const auto add = [&](const char* id, std::function<QString()> title, bool ui::picture::Show::*member) {
         menu.action(id)
             .title(std::move(title))
@@ -35,6 +35,7 @@ void declareFilters(const WindowContext& context)
     add("view.heartbeats", [] { return Tr::tr("Heartbeats"); }, &ui::picture::Show::heartbeats);
     add("view.clients", [] { return Tr::tr("Clients"); }, &ui::picture::Show::clients);
     add("view.snapshots", [] { return Tr::tr("Snapshots"); }, &ui::picture::Show::snapshots);
+    add("view.smallLogs", [] { return Tr::tr("Logs beside the nodes"); }, &ui::picture::Show::logs);
 }
 
 void declareArrangements(const WindowContext& context)

@@ -320,7 +320,7 @@ void Comparison::look()
     }
 }
 
-void Comparison::setPicture(const ui::ClusterView* picture)
+void Comparison::setPicture(ui::ClusterView* picture)
 {
     m_picture->mirror(picture);
 }

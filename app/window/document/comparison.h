@@ -48,7 +48,7 @@ public:
     ui::Session& otherSession() { return m_second; }
     raft::Time otherTime() const; // The right playhead stops at its last event, but a cluster there has run beyond it.
     bool sharesCommands() const;
-    void setPicture(const ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
+    void setPicture(ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
     void compareWith(BranchId other);
     // Only the two pictures and this sentence, for a look at a run that the user does not keep.
     void demonstrate(BranchId other, const QString& sentence);

@@ -14,6 +14,8 @@ namespace {
 ui::exports::FilmCard withSpotlight(ui::exports::FilmCard card, const Spotlight& held)
 {
     const Spotlight moving{held.parts};
+    card.focus = held.highlight;
+    card.hasRows = held.hasRows();
     card.edit = [held, moving](ui::picture::Picture& picture, bool isHeld) {
         (isHeld ? held : moving).edit(picture);
     };
@@ -70,6 +72,7 @@ void addLogs(Footage& footage, const raft::scenario::Scenario& lesson,
     if (extent.isEmpty())
         return;
     footage.script.logsWidth = [extent](const ui::Theme& theme) { return extent.room(theme).width(); };
+    footage.script.logsRoom = std::bind_front(&LogExtent::roomForLabels, extent);
     footage.script.drawLogs = std::bind_front(&LogExtent::draw, extent);
 }
 

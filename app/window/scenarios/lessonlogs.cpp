@@ -40,24 +40,27 @@ QSizeF LogExtent::room(const ui::Theme& theme) const
     const ui::logs::Measures usual = ui::logs::measuresOf(theme);
     const double columns = std::max(fewestColumns, static_cast<double>(last.value()) + 1);
     const double cells = std::max(columns, std::min(wide * columns, mostWidened));
-    return {usual.labelWidth + cells * usual.pitch(),
-            usual.headerHeight + static_cast<double>(rows) * theme.scaled(ui::logs::namedRow)};
+    return {usual.labelWidth + cells * usual.pitch(), ui::logs::heightFor(rows, theme, true)};
+}
+
+ui::scene::LogsRoom LogExtent::roomForLabels(QSizeF size, const ui::Theme& theme) const
+{
+    return ui::logs::measuresFor({rows, last}, theme, size).room();
 }
 
 void LogExtent::draw(QPainter& painter, QSizeF size, const raft::trace::ClusterState& state,
-                     const ui::scene::LogNews& news, const ui::Theme& theme) const
+                     const ui::scene::Scene& scene, const ui::Theme& theme) const
 {
     namespace logs = ui::logs;
-    const logs::Measures measures =
-        logs::grown(logs::fittedWithLanes(logs::measuresOf(theme), rows, size.height()), 0, rows, last, size);
+    logs::Contents contents = logs::contentsOf(state);
+    std::tie(contents.rows, contents.last) = std::tie(rows, last);
+    const logs::Measures measures = logs::measuresFor(contents, theme, size);
     const double end =
         measures.labelWidth + static_cast<double>(logs::lastIndexOf(state).value()) * measures.pitch();
     const double scrolled =
         std::max(0.0, std::ceil((end - size.width()) / measures.pitch())) * measures.pitch();
-    logs::Layout layout = logs::layOut(state, measures, size, scrolled, 0, news);
-    for (logs::RowShape& row : layout.rows)
-        row.counts.clear(); // They could answer the lesson's question.
-    logs::LogsPainter(painter, theme, measures, size, {}).draw(layout);
+    logs::LogsPainter(painter, theme, measures, size, {})
+        .draw(logs::layOut(state, measures, size, scrolled, 0, scene));
 }
 
 } // namespace app

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/scenelabels.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <QSizeF>
@@ -29,9 +29,10 @@ struct LogExtent {
     bool include(const raft::trace::ClusterState& state); // true if that makes it grow
     [[nodiscard]] bool isEmpty() const { return last.isZero(); }
     [[nodiscard]] QSizeF room(const ui::Theme& theme) const;
+    [[nodiscard]] ui::scene::LogsRoom roomForLabels(QSizeF size, const ui::Theme& theme) const;
     // All rows, and the end of logs that are too long. The cells keep their size while the logs grow.
     void draw(QPainter& painter, QSizeF size, const raft::trace::ClusterState& state,
-              const ui::scene::LogNews& news, const ui::Theme& theme) const;
+              const ui::scene::Scene& scene, const ui::Theme& theme) const;
 };
 
 } // namespace app

@@ -147,6 +147,9 @@ void LessonPlayer::showSpotlight()
     Spotlight spotlight = moment() ? Spotlight::of(*moment()) : Spotlight();
     if (position.place != StoryPanel::Place::Story || position.caption < 0 || position.isRunning)
         spotlight.highlight.clear();
+    if (m_teller.isOn() && position.place == StoryPanel::Place::Story)
+        spotlight.place = position.hasLeftCaption || position.isRunning ? Spotlight::Place::InLesson
+                                                                        : Spotlight::Place::AtCaption;
     spotlight.isAsking = m_panel->withholdsAnswer();
     spotlight.showIn(m_context);
 }

@@ -8,7 +8,6 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "ui/cluster/clusterpainter.h"
-#include "ui/cluster/frames.h"
 #include "ui/theme/thememanager.h"
 
 #include <QGuiApplication>
@@ -88,10 +87,13 @@ double worth(const ClusterState& state, raft::Time at, Group group)
 ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
 {
     const double n = static_cast<double>(state.nodes.size());
+    look.hasRows = false;
+    look.focus = ui::scene::Focus{ui::scene::Focus::Source::Sentence}; // A card has no room for labels.
+    if (!state.dataCenters.isEmpty())
+        return ui::picture::build(state, look);
     look.layout.arrangement = ui::picture::Arrangement::Free;
-    const std::vector<std::size_t> places = ui::placesFor(state, {}, true);
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        const double angle = 2 * std::numbers::pi * static_cast<double>(places[i]) / n - std::numbers::pi / 2;
+        const double angle = 2 * std::numbers::pi * static_cast<double>(i) / n - std::numbers::pi / 2;
         look.layout.moved.emplace_back(state.nodes[i].id, QPointF(0.5 + 0.32 * std::cos(angle), 0.57 + 0.26 * std::sin(angle)));
     }
     ui::picture::Picture picture = ui::picture::build(state, look);
@@ -109,8 +111,6 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
     picture.labelled = false;
     for (ui::picture::NodeShape& node : picture.nodes)
         node.label = ui::picture::nameOf(node, picture, look.scale);
-    addFrames(picture, state, look);
-    outlineFrames(picture);
     return picture;
 }
 

@@ -30,6 +30,8 @@ void keepParts(Picture& picture, const QStringList& parts)
     };
     std::erase_if(picture.packets, isHidden);
     std::erase_if(picture.flows, isHidden);
+    if (hides("messages"))
+        picture.focusLink.reset();
     for (NodeShape& node : picture.nodes) {
         node.showsTerm = !hides("terms");
         node.timerRest.reset();
@@ -41,8 +43,8 @@ void keepParts(Picture& picture, const QStringList& parts)
             node.timerLeft.reset();
         if (hides("votes")) {
             node.votes.clear();
-            node.words.vote.clear();
-            node.words.denial.clear();
+            node.note.clear();
+            node.noteRoom = {};
         }
         if (hides("logs")) {
             node.log.clear();
@@ -50,7 +52,7 @@ void keepParts(Picture& picture, const QStringList& parts)
             node.overwritten.clear();
             node.commit = {};
             node.stretches.clear();
-            node.logRect = node.removedRoom = {};
+            node.logRect = {};
         }
     }
 }
@@ -64,12 +66,12 @@ void hideMajorities(Picture& picture)
         }
     }
     for (ui::picture::FrameShape& frame : picture.frames) {
-        frame.label = {frame.label.name, frame.label.nodes, frame.label.title};
-        frame.verdict.clear();
+        if (frame.label.tone != ui::scene::DataCenterLabel::Tone::Lost)
+            frame.label = {frame.label.name, frame.label.nodes, frame.label.title};
     }
     for (ui::picture::SideShape& side : picture.sides) {
         side.label.clear();
-        side.hasMajority = false;
+        side.hasMajority.reset();
     }
 }
 
@@ -123,6 +125,11 @@ Spotlight Spotlight::of(const raft::scenario::Moment& moment)
     return spotlight;
 }
 
+std::optional<bool> Spotlight::hasRows() const
+{
+    return parts ? std::optional(parts->contains(QLatin1String("logs"))) : std::nullopt;
+}
+
 void Spotlight::edit(Picture& picture) const
 {
     if (parts)
@@ -148,6 +155,10 @@ void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trac
 
 void Spotlight::showIn(const WindowContext& context) const
 {
+    context.picture.setCaption(
+        place == Place::Elsewhere && !parts
+            ? std::nullopt
+            : std::optional(ui::ClusterView::Caption{highlight, place == Place::AtCaption, hasRows()}));
     if (!parts && highlight.empty() && !isAsking)
         return context.picture.setRetouch({}, {});
     context.picture.setRetouch([*this](Picture& picture) { edit(picture); },

@@ -26,12 +26,16 @@ struct WindowContext;
 
 // What a caption does to the picture, in the window and in a film. An empty one leaves the picture as it is.
 struct Spotlight {
+    enum class Place : std::uint8_t { Elsewhere, InLesson, AtCaption };
+
     std::optional<QStringList> parts{};    // the only ones that are shown
     std::vector<raft::NodeId> highlight{}; // The other nodes are dimmed.
     bool isAsking = false; // A question is open, so the picture does not say who has a majority.
     raft::NodeId sender{}; // Arrows lead from it to the other highlighted nodes.
+    Place place = Place::Elsewhere;
 
     static Spotlight of(const raft::scenario::Moment& moment);
+    [[nodiscard]] std::optional<bool> hasRows() const; // of entries, beside the nodes
     void edit(ui::picture::Picture& picture) const;
     void draw(QPainter& painter, const ui::picture::Picture& picture, const raft::trace::ClusterState& state,
               const ui::Theme& theme) const;

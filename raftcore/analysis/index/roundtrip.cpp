@@ -7,17 +7,20 @@
 
 namespace raft::index {
 
+Duration delayOf(const LinkEffect& link, std::optional<Duration> distance, Duration usualDelay)
+{
+    const Duration delay = link.delay != nullptr ? std::max(link.delay->delay, distance.value_or(Duration()))
+                                                 : distance.value_or(usualDelay);
+    return link.offset != nullptr ? delay + link.offset->delay : delay;
+}
+
 std::optional<RoundTrip> roundTripOfCommit(const trace::ClusterState& state, const NodeId& leader,
                                            Duration usualDelay)
 {
     const Judge judge(state);
     const auto oneWay = [&](const NodeId& from, const NodeId& to, MessageKind kind) {
-        const LinkEffect link = judge.links().effectOn(from, to, kind);
-        const std::optional<Duration> distance = state.dataCenters.delayOfLink(from, to);
-        const Duration delay = link.delay != nullptr
-            ? std::max(link.delay->delay, distance.value_or(Duration()))
-            : distance.value_or(usualDelay);
-        return link.offset != nullptr ? delay + link.offset->delay : delay;
+        return delayOf(judge.links().effectOn(from, to, kind), state.dataCenters.delayOfLink(from, to),
+                       usualDelay);
     };
     const Configuration& configuration = *state.members();
     std::map<Duration, std::vector<NodeId>> byTime{{Duration(), {}}};

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/datacenterwords.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/index/roundtrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 
 #include <algorithm>
@@ -27,27 +28,65 @@ bool isLost(const DataCenter& center, const ClusterState& state, const Judge& ju
     });
 }
 
-void addVerdict(DataCenterLabel& label, Ruling::Verdict without, bool isLostNow, bool isStopped)
+void addVerdict(DataCenterLabel& label, const DataCenter& center, const ClusterState& state,
+                const Judge& judge, bool isStopped)
 {
     using enum DataCenterLabel::Tone;
-    const auto say = [&label](DataCenterLabel::Tone tone, const Text& verdict, const Text& brief) {
-        std::tie(label.tone, label.verdict, label.briefVerdict) = std::tie(tone, verdict, brief);
+    const auto say = [&label](DataCenterLabel::Tone tone, const Text& verdict) {
+        std::tie(label.tone, label.verdict) = std::tie(tone, verdict);
     };
-    const Text lost = Narrator::tr("lost", "a data center");
-    if (isStopped && isLostNow)
-        say(Fatal, Narrator::tr("lost: the cluster has stopped"), lost);
-    else if (isStopped)
-        say(Neutral, Narrator::tr("the cluster has stopped"), Narrator::tr("no commits"));
-    else if (isLostNow)
-        say(Neutral, without == Ruling::Yes ? Narrator::tr("lost: the others can go on") : lost, lost);
-    else if (without == Ruling::Yes)
-        say(Safe, Narrator::tr("the cluster survives its loss"),
-            Narrator::tr("can be lost", "a data center"));
+    const auto all = [&](auto test) {
+        return std::ranges::all_of(center.nodes,
+                                   [&](const raft::NodeId& id) { return test(*state.node(id)); });
+    };
+    if (all([](const auto& node) { return !node.up; }))
+        return say(Lost, Narrator::tr("down", "a data center"));
+    if (all([](const auto& node) { return !node.up || node.paused; }))
+        return say(Lost, Narrator::tr("paused", "a data center"));
+    if (isLost(center, state, judge))
+        return say(Lost, Narrator::tr("cut off", "a data center"));
+    if (isStopped)
+        return;
+    const Ruling::Verdict without = judge.survivesLossOf(center.nodes, state);
+    if (without == Ruling::Yes)
+        say(Safe, Narrator::tr("can be lost", "a data center"));
     else if (without == Ruling::No)
-        say(Fatal, Narrator::tr("its loss stops the cluster"), Narrator::tr("essential", "a data center"));
+        say(Fatal, Narrator::tr("essential", "a data center"));
     else
-        say(Neutral, Narrator::tr("its loss may stop the cluster"),
-            Narrator::tr("may be essential", "a data center"));
+        say(Neutral, Narrator::tr("may be essential", "a data center"));
+}
+
+// Links that lose every packet have no delay.
+void addDelay(PairLabel& label, const DataCenter& one, const DataCenter& other, const ClusterState& state,
+              const raft::index::LinkFaults& faults, raft::Duration usualDelay)
+{
+    using raft::index::LinkState;
+    std::set<raft::Duration> delays;
+    std::set<LinkState> states;
+    for (const raft::NodeId& here : one.nodes) {
+        for (const raft::NodeId& there : other.nodes) {
+            for (const auto& [from, to] : {std::pair(here, there), std::pair(there, here)}) {
+                const raft::index::LinkEffect effect = faults.effectOn(from, to);
+                states.insert(effect.state);
+                if (effect.stoppedBy == nullptr)
+                    delays.insert(
+                        raft::index::delayOf(effect, state.dataCenters.delayOfLink(from, to), usualDelay));
+            }
+        }
+        if (faults.all().empty()) // All links are alike.
+            break;
+    }
+    label.isEven = states.size() == 1 && delays.size() <= 1;
+    label.isCut = delays.empty();
+    label.hasFault = states != std::set{LinkState::Working};
+    if (label.isCut)
+        label.delay = states.contains(LinkState::Held)
+            ? Narrator::tr("held", "the links between two data centers")
+            : Narrator::tr("cut", "the links between two data centers");
+    else
+        label.delay = text::duration(*delays.begin());
+    if (delays.size() > 1)
+        label.delay += " – " + text::duration(*delays.rbegin());
 }
 
 Text titleOfCenter(const DataCenter& center)
@@ -91,8 +130,7 @@ std::vector<DataCenterLabel> labelsOfFrames(const ClusterState& state)
     for (const DataCenter& frame : framesOf(state)) {
         labels.push_back({frame.name, frame.nodes, titleOfCenter(frame)});
         if (!frame.name.isEmpty() && !isStarting)
-            addVerdict(labels.back(), isStopped ? Ruling::No : judge.survivesLossOf(frame.nodes, state),
-                       isLost(frame, state, judge), isStopped);
+            addVerdict(labels.back(), frame, state, judge, isStopped);
     }
     return labels;
 }
@@ -102,25 +140,34 @@ Text aboutFrame(const DataCenterLabel& label)
     if (label.name.isEmpty())
         return Narrator::tr("These nodes are in no data center, so all their links have the usual delay.");
     const Text nodes = Narrator::tr("The data center %1 has %2.").arg(label.title, text::nodes(label.nodes));
-    return label.verdict.isEmpty()
-        ? nodes
-        : text::twoSentences(nodes,
-                             Narrator::tr("With the present voters and faults: %1.").arg(label.verdict));
+    using enum DataCenterLabel::Tone;
+    if (label.tone != Safe && label.tone != Fatal)
+        return nodes;
+    return text::twoSentences(
+        nodes,
+        label.tone == Safe
+            ? Narrator::tr("With the present voters and faults, the cluster survives its loss.")
+            : Narrator::tr("With the present voters and faults, its loss stops the cluster."));
 }
 
-std::vector<PairLabel> labelsOfPairs(const ClusterState& state, raft::Duration usualDelay)
+std::vector<PairLabel> labelsOfPairs(const ClusterState& state, raft::Duration usualDelay, raft::Time now)
 {
     const std::vector<DataCenter> frames = framesOf(state);
     std::vector<PairLabel> labels;
+    if (frames.empty())
+        return labels;
+    const raft::index::LinkFaults faults(state, now);
     for (std::size_t other = 0; other < frames.size() && !frames[other].name.isEmpty(); ++other) {
         for (std::size_t one = 0; one < other; ++one) {
-            const Text delay = text::duration(
-                state.dataCenters.delayBetween(frames[one], frames[other]).value_or(usualDelay));
-            labels.push_back(
-                {one, other, delay,
-                 Text("%1 ↔ %2: %3").arg(text::of(frames[one].name), text::of(frames[other].name), delay),
-                 Narrator::tr("Between %1 and %2, a packet takes %3 one way.")
-                     .arg(text::of(frames[one].name), text::of(frames[other].name), delay)});
+            PairLabel label{one, other};
+            addDelay(label, frames[one], frames[other], state, faults, usualDelay);
+            const Text first = text::of(frames[one].name);
+            const Text second = text::of(frames[other].name);
+            label.about = label.isCut
+                ? Narrator::tr("No packet gets from %1 to %2, or back.").arg(first, second)
+                : Narrator::tr("Between %1 and %2, a packet takes %3 one way.")
+                      .arg(first, second, label.delay);
+            labels.push_back(std::move(label));
         }
     }
     return labels;

@@ -8,13 +8,12 @@
 namespace ui::scene {
 
 struct DataCenterLabel {
-    enum class Tone : std::uint8_t { Neutral, Safe, Fatal };
+    enum class Tone : std::uint8_t { Neutral, Safe, Fatal, Lost };
 
     raft::NodeId name; // empty for the nodes that are in no data center
     std::vector<raft::NodeId> nodes{};
     Text title{};
-    Text verdict{};      // "cluster survives its loss"
-    Text briefVerdict{}; // for a narrow frame: "can be lost"
+    Text verdict{}; // "essential", "down"; empty while the whole cluster has stopped
     Tone tone = Tone::Neutral;
     friend bool operator==(const DataCenterLabel&, const DataCenterLabel&) = default;
 };
@@ -26,12 +25,15 @@ Text aboutFrame(const DataCenterLabel& label);
 
 struct PairLabel {
     std::size_t one = 0, other = 0; // frames
-    Text delay{};                   // "35 ms", on the border of the two frames
-    Text withNames{};               // "east ↔ west: 35 ms", anywhere else
+    Text delay{};                   // one way, with the faults: "35 ms", "35 ms – 1 s", "cut"
     Text about{};
+    bool hasFault = false;
+    bool isCut = false; // in both directions
+    bool isEven = true; // The faults treat all its links alike, so the pair's line says everything.
     friend bool operator==(const PairLabel&, const PairLabel&) = default;
 };
-std::vector<PairLabel> labelsOfPairs(const raft::trace::ClusterState& state, raft::Duration usualDelay);
+std::vector<PairLabel> labelsOfPairs(const raft::trace::ClusterState& state, raft::Duration usualDelay,
+                                     raft::Time now);
 
 Text wordsOf(const raft::trace::DataCenters& centers); // "east (S1, S2) and west (S3), 35 ms apart"
 Text deedOf(const raft::trace::DataCenters& centers);  // It follows "you".

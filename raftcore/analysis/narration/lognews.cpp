@@ -24,6 +24,7 @@ Overwrite removedBy(const raft::trace::TraceStore& trace, const Event& truncatio
         raft::EntryPtr entry; // … by this entry, or by nothing.
     };
     Overwrite removed;
+    removed.time = truncation.t;
     std::optional<Index> replacedFrom; // by later changes
     const auto isComplete = [&] { return replacedFrom && *replacedFrom <= from; };
     std::uint64_t last = truncation.n - 1;

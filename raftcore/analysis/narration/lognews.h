@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/narration/replication.h"
 #include "raftcore/trace/store.h"
 
 #include <map>
@@ -18,7 +17,8 @@ inline constexpr double fadingShare = 0.25; // A mark fades during this last par
 
 struct Overwrite {
     std::vector<std::pair<raft::Index, raft::EntryPtr>>
-        entries;         // the first ones that were removed, ascending
+        entries; // the first ones that were removed, ascending
+    raft::Time time{};
     double strength = 1; // falls to 0
 };
 
@@ -31,8 +31,7 @@ struct Commit {
 struct LogNews {
     std::map<raft::NodeId, Overwrite> overwrites; // the latest of each node
     std::map<raft::NodeId, Commit> commits;
-    Overlays overlays{}; // Only the view of all logs shows them, so it adds them.
-    [[nodiscard]] bool isEmpty() const { return overwrites.empty() && commits.empty() && overlays.empty(); }
+    [[nodiscard]] bool isEmpty() const { return overwrites.empty() && commits.empty(); }
 };
 
 // Reads one trace. While the playhead moves forward, it reads each event only once.

@@ -367,13 +367,12 @@ public:
     Info operator()(const why::Aborted&) const { return {say(RAFT_TR_NOOP("the request was canceled"))}; }
     Info operator()(const why::ChangePending& w) const
     {
-        return {
-            w.index <= w.commitIndex
-                ? say(RAFT_TR_NOOP("the previous membership change is still in progress"))
-                : say(RAFT_TR_NOOP(
-                          "the membership change at index %1 is not committed yet (the commit index is %2)"),
-                      w.index, w.commitIndex),
-            cite::dissertation("4.1"), Rule::OneChangeAtATime, Line::OneChange};
+        return {w.index <= w.commitIndex
+                    ? say(RAFT_TR_NOOP("the previous membership change is still in progress"))
+                    : say(RAFT_TR_NOOP("the membership change at index %1 is not known to be committed (the "
+                                       "commit index is %2)"),
+                          w.index, w.commitIndex),
+                cite::dissertation("4.1"), Rule::OneChangeAtATime, Line::OneChange};
     }
     Info operator()(const why::NoCommitInTerm& w) const
     {

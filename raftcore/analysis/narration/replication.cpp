@@ -2,7 +2,8 @@
 #include "raftcore/analysis/narration/replication.h"
 
 #include "raftcore/analysis/index/judge.h"
-#include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/scene.h"
 
 #include <algorithm>
 #include <set>
@@ -63,44 +64,59 @@ Overlay::Verdict verdictOn(const EndedPacket& handled, const ClusterState& state
     return isCompacted || node->log.termAt(request.prevLogIndex) == request.prevLogTerm ? Match : Mismatch;
 }
 
+Overlay overlayInFlight(const raft::trace::PacketState& packet, const raft::AppendEntries& request)
+{
+    const auto shown = static_cast<std::ptrdiff_t>(std::min(request.entries.size(), maxOverlaidEntries));
+    return {packet.id,           packet.from,
+            packet.to,           request.prevLogIndex,
+            request.prevLogTerm, {request.entries.begin(), request.entries.begin() + shown}};
+}
+
+Overlay overlayOfHandled(const EndedPacket& handled, const ClusterState& state,
+                         const raft::trace::Header& header)
+{
+    Overlay overlay = overlayInFlight(handled.packet, *requestIn(handled.packet));
+    overlay.handledAt = handled.endedAt;
+    overlay.verdict = verdictOn(handled, state, header);
+    if (overlay.verdict == Overlay::Verdict::Mismatch)
+        overlay.found = state.node(overlay.to)->log.termAt(overlay.prevLogIndex);
+    return overlay;
+}
+
 // It has no words if the copies would suffice. The leader has then not yet heard that a node has recovered its lost disk.
 CommitCount countOf(Index index, const NodeState& leader, const ClusterState& state)
 {
-    const raft::RuleBook rules = state.rulesOf(leader.id);
     const raft::index::Judge judge(state);
-    bool suffices = true;
-    const auto among = [&](const std::vector<raft::NodeId>& voters) {
-        const auto [copies, all, needed, half] =
-            judge.count(leader.id, {voters, {}, {}}, [&](const raft::NodeId& voter) {
-                return judge.hasAcknowledged(voter, leader, index);
-            });
-        suffices = suffices && copies >= needed;
-        return (copies <= needed ? ReplicationTr::tr("%1 of %2 needed")
-                                 : ReplicationTr::tr("%1 copies, %2 needed"))
-            .arg(copies, needed);
-    };
-    const raft::Configuration& members = leader.configuration;
-    const Text copies = members.isJoint()
-        ? ReplicationTr::tr("old: %1, new: %2", "voters").arg(among(members.outgoing), among(members.voters))
-        : among(members.voters);
-    if (leader.log.termAt(index) == leader.currentTerm)
-        return {index, suffices ? Text() : ReplicationTr::tr("%1 · ✓ current term").arg(copies)};
-    if (rules.isOn(raft::Rule::CommitOwnTermOnly) && rules.isOn(raft::Rule::CommitOldIfOnAll))
-        return {index, ReplicationTr::tr("old term: needs all nodes"), true};
-    if (rules.isOn(raft::Rule::CommitOwnTermOnly))
-        return {index, ReplicationTr::tr("%1 · ✗ old term").arg(copies), true};
-    return {index, ReplicationTr::tr("%1 · term not checked").arg(copies)};
+    CommitCount count{index};
+    for (const raft::NodeId& voter : leader.configuration.voters) {
+        if (judge.hasAcknowledged(voter, leader, index))
+            count.holders.push_back(voter);
+    }
+    const auto [copies, all, needed, half] =
+        judge.count(leader.id, leader.configuration,
+                    [&](const raft::NodeId& voter) { return std::ranges::count(count.holders, voter) > 0; });
+    const Text counted =
+        ReplicationTr::tr("%1 counts %n copies of entry %2", nullptr, static_cast<int>(copies))
+            .arg(text::of(leader.id), text::of(index));
+    const raft::RuleBook rules = state.rulesOf(leader.id);
+    const bool isOld = leader.log.termAt(index) != leader.currentTerm;
+    count.isBlocked = isOld && rules.isOn(raft::Rule::CommitOwnTermOnly);
+    if (count.isBlocked && rules.isOn(raft::Rule::CommitOldIfOnAll))
+        count.words =
+            ReplicationTr::tr("%1, but an old term needs all nodes", "S1 counts 3 copies of entry 2")
+                .arg(counted);
+    else if (count.isBlocked && copies >= needed)
+        count.words =
+            ReplicationTr::tr("%1, but its term is old", "S1 counts 3 copies of entry 2").arg(counted);
+    else if (count.isBlocked)
+        count.words =
+            ReplicationTr::tr("%1, and its term is old", "S1 counts 1 copy of entry 2").arg(counted);
+    else if (isOld || copies < needed)
+        count.words = withMajority(counted, needed, all);
+    return count;
 }
 
 } // namespace
-
-Overlay overlayOf(const raft::AppendEntries& request)
-{
-    Overlay overlay{.prevLogIndex = request.prevLogIndex, .prevLogTerm = request.prevLogTerm};
-    for (std::size_t i = 0; i < std::min(request.entries.size(), maxOverlaidEntries); ++i)
-        overlay.terms.push_back(request.entries[i]->term);
-    return overlay;
-}
 
 Overlays recentOverlays(const ClusterState& state, const raft::trace::Header& header, raft::Time playhead)
 {
@@ -119,52 +135,86 @@ Overlays recentOverlays(const ClusterState& state, const raft::trace::Header& he
         const NodeState* sender = state.node(ended->packet.from);
         if (request == nullptr || sender == nullptr)
             continue;
-        const Overlay::Verdict verdict = verdictOn(*ended, state, header);
+        Overlay overlay = overlayOfHandled(*ended, state, header);
         const bool isNews = !sender->progress.empty()
             && matchIndexOf(*sender, to) < request->prevLogIndex + request->entries.size();
-        if (verdict == Overlay::Verdict::Mismatch || (verdict == Overlay::Verdict::Match && isNews)) {
-            Overlay& overlay = overlays[to] = overlayOf(*request);
-            overlay.verdict = verdict;
-            overlay.until = ended->endedAt + stay;
-        }
+        if (overlay.verdict == Overlay::Verdict::Mismatch
+            || (overlay.verdict == Overlay::Verdict::Match && isNews))
+            overlays[to] = std::move(overlay);
     }
     return overlays;
 }
 
-void addOverlay(Overlays& overlays, raft::PacketId chosen, const ClusterState& state,
-                const raft::trace::Header& header)
+std::optional<Overlay> overlayOf(raft::PacketId packet, const ClusterState& state,
+                                 const raft::trace::Header& header)
 {
-    if (const auto flying = state.inFlight.find(chosen); flying != state.inFlight.end()) {
-        if (const raft::AppendEntries* request = requestIn(flying->second))
-            overlays[flying->second.to] = overlayOf(*request);
-        return;
+    if (const auto flying = state.inFlight.find(packet); flying != state.inFlight.end()) {
+        const raft::AppendEntries* request = requestIn(flying->second);
+        return request != nullptr ? std::optional(overlayInFlight(flying->second, *request)) : std::nullopt;
     }
     const auto ended = std::find_if(state.ended.rbegin(), state.ended.rend(),
-                                    [chosen](const EndedPacket& each) { return each.packet.id == chosen; });
-    const raft::AppendEntries* request =
-        ended != state.ended.rend() && !ended->lost ? requestIn(ended->packet) : nullptr;
+                                    [packet](const EndedPacket& each) { return each.packet.id == packet; });
+    if (ended == state.ended.rend() || ended->lost || requestIn(ended->packet) == nullptr)
+        return std::nullopt;
     const auto isSuccessor = [&](const EndedPacket& later) {
         return later.packet.to == ended->packet.to && mayChangeLog(later);
     };
-    if (request != nullptr && std::none_of(state.ended.rbegin(), ended, isSuccessor))
-        (overlays[ended->packet.to] = overlayOf(*request)).verdict = verdictOn(*ended, state, header);
+    if (std::any_of(state.ended.rbegin(), ended, isSuccessor))
+        return std::nullopt;
+    return overlayOfHandled(*ended, state, header);
 }
 
-Text wordsOf(const Overlay& overlay)
+Overlay withConflict(Overlay overlay, const LogNews& news)
 {
-    return overlay.verdict == Overlay::Verdict::OldTerm ? ReplicationTr::tr("rejected: old term")
-        : overlay.prevLogIndex.isZero()
-        ? Text("AppendEntries")
-        : ReplicationTr::tr("prevLogTerm at %1", "an index").arg(text::of(overlay.prevLogIndex));
+    const auto found = news.overwrites.find(overlay.to);
+    if (found == news.overwrites.end() || found->second.time != overlay.handledAt
+        || found->second.entries.empty())
+        return overlay;
+    const auto& [index, entry] = found->second.entries.front();
+    if (index <= overlay.prevLogIndex || index > overlay.prevLogIndex + overlay.entries.size())
+        return overlay;
+    if (overlay.entries[distance(overlay.prevLogIndex, index) - 1]->term != entry->term)
+        overlay.replaced = {index, entry->term};
+    return overlay;
 }
 
-std::vector<CommitCount> commitCountsOf(const NodeState& leader, const ClusterState& state)
+Text titleOf(const Overlay& overlay)
 {
-    const Index next = leader.commitIndex.next();
-    if (!leader.up || leader.role != raft::Role::Leader || !leader.log.contains(next))
+    const auto kind =
+        overlay.entries.empty() ? raft::MessageKind::Heartbeat : raft::MessageKind::AppendEntries;
+    return ReplicationTr::tr("%1 from %2 to %3", "a message, two nodes")
+        .arg(Narrator::messageName(kind), text::of(overlay.from), text::of(overlay.to));
+}
+
+Text checkWords(const Overlay& overlay)
+{
+    using enum Overlay::Verdict;
+    if (overlay.verdict == OldTerm)
+        return ReplicationTr::tr("rejected: %1's term is old").arg(text::of(overlay.from));
+    if (overlay.prevLogIndex.isZero())
+        return {};
+    if (overlay.verdict == Mismatch)
+        return overlay.found ? ReplicationTr::tr("rejected: %1 has term %2 here")
+                                   .arg(text::of(overlay.to), text::of(*overlay.found))
+                             : ReplicationTr::tr("rejected: %1 has no entry here").arg(text::of(overlay.to));
+    return overlay.verdict == Match ? ReplicationTr::tr("prevLogTerm matches") : Text("prevLogTerm");
+}
+
+Text conflictWords(const Overlay& overlay)
+{
+    return overlay.replaced
+        ? ReplicationTr::tr("replaces term %1", "an entry").arg(text::of(overlay.replaced->second))
+        : Text();
+}
+
+std::vector<CommitCount> commitCountsOf(const NodeState& leader, const ClusterState& state, Index wanted)
+{
+    const Index next = wanted.isZero() ? leader.commitIndex.next() : wanted;
+    if (!leader.up || leader.role != raft::Role::Leader || next <= leader.commitIndex
+        || !leader.log.contains(next) || leader.configuration.isJoint())
         return {};
     std::vector counts{countOf(next, leader, state)};
-    if (counts.front().isBlocked) {
+    if (counts.front().isBlocked && wanted.isZero()) {
         Index old = leader.log.lastIndex();
         while (leader.log.termAt(old) == leader.currentTerm)
             old = old.previous();
@@ -174,6 +224,17 @@ std::vector<CommitCount> commitCountsOf(const NodeState& leader, const ClusterSt
     }
     std::erase_if(counts, [](const CommitCount& count) { return count.words.isEmpty(); });
     return counts;
+}
+
+Text progressWords(const raft::NodeId& leader, const raft::NodeId& follower, Index match, Index next)
+{
+    return ReplicationTr::tr("%1 keeps for %2: ● matchIndex %3, ▲ nextIndex %4")
+        .arg(text::of(leader), text::of(follower), text::of(match), text::of(next));
+}
+
+Text progressWords(const raft::NodeId& leader)
+{
+    return ReplicationTr::tr("%1 keeps for each follower: ● matchIndex, ▲ nextIndex").arg(text::of(leader));
 }
 
 Text aboutMatchIndex()

@@ -36,34 +36,27 @@ struct RuleSetTr {
 
 constexpr std::string_view userClient = "you";
 
-bool isCampaigning(const NodeState& node)
-{
-    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
-}
-
 bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
 {
     return std::ranges::find(nodes, node) != nodes.end();
 }
 
-void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration& own,
-              const raft::RuleBook& rules)
+Text tallyOf(const NodeState& node, const raft::Configuration& own, const raft::RuleBook& rules)
 {
     const auto hasGranted = [&node](const raft::NodeId& voter) {
         const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
         return voter == node.id || (vote != node.votes.end() && vote->standing == VoteStanding::Granted);
     };
+    if (own.isJoint()) // No single number of votes is enough.
+        return SceneTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
+            .arg(std::ranges::count_if(own.outgoing, hasGranted), own.outgoing.size(),
+                 std::ranges::count_if(own.voters, hasGranted), own.voters.size());
     const bool countsItself = own.voters.empty() || own.isVoter(node.id); // A node that is leaving does not.
     const int votes = (countsItself ? 1 : 0)
         + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
-    label.votes = static_cast<std::size_t>(votes);
-    label.vote = own.isJoint() // No single number of votes is enough.
-        ? SceneTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
-              .arg(std::ranges::count_if(own.outgoing, hasGranted), own.outgoing.size(),
-                   std::ranges::count_if(own.voters, hasGranted), own.voters.size())
-        : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
-                                        : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
-              .arg(raft::neededToWin(rules)(own.voters.size()));
+    const Text has = node.role == Role::Candidate ? SceneTr::tr("%n votes", nullptr, votes)
+                                                  : SceneTr::tr("%n pre-votes", nullptr, votes);
+    return withMajority(has, raft::neededToWin(rules)(own.voters.size()), own.voters.size());
 }
 
 // The words stand beside the voter, so they name the candidate wherever they are about it.
@@ -86,34 +79,32 @@ Text denialText(raft::trace::Denial denial, const Text& candidate)
     return denied;
 }
 
-// A node shows its vote until it learns who has won, and its answer to the newest of the candidates.
-void addAnswers(NodeLabel& label, const NodeState& node, const ClusterState& state)
+// A node shows its vote while its candidate campaigns, and its answer to the newest of the candidates.
+TextList answersOf(const NodeState& node, const ClusterState& state)
 {
-    if (node.votedFor && node.votedFor != node.id && !node.leader && label.vote.isEmpty())
-        label.vote = SceneTr::tr("voted for %1").arg(text::of(*node.votedFor));
-    if (label.vote.isEmpty() && isPlayedByMoves(state)
-        && !node.currentTerm.isZero()) // The next move depends on it.
-        label.vote = node.votedFor ? SceneTr::tr("voted for %1").arg(text::of(*node.votedFor))
-                                   : SceneTr::tr("votedFor empty");
+    Text granted;
+    Text denial;
     const NodeState* denied = nullptr;
     for (const NodeState& candidate : state.nodes) {
-        if (!isCampaigning(candidate))
-            continue;
         const auto vote = std::ranges::find(candidate.votes, node.id, &VoteView::voter);
-        if (vote == candidate.votes.end())
+        if (!isCampaigning(candidate) || vote == candidate.votes.end())
             continue;
         if (vote->denial && (denied == nullptr || candidate.roleSince > denied->roleSince)) {
             denied = &candidate;
-            label.denial = denialText(*vote->denial, text::of(candidate.id));
+            denial = denialText(*vote->denial, text::of(candidate.id));
         }
         const bool isGranted =
             vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;
-        if (isGranted && candidate.role == Role::PreCandidate && label.vote.isEmpty())
-            label.vote = SceneTr::tr("would vote for %1").arg(text::of(candidate.id));
+        if (candidate.role == Role::PreCandidate && isGranted && granted.isEmpty())
+            granted = SceneTr::tr("would vote for %1").arg(text::of(candidate.id));
+        if (candidate.role == Role::Candidate && node.votedFor == candidate.id && !node.leader
+            && node.currentTerm == candidate.currentTerm && !isPlayedByMoves(state))
+            granted = SceneTr::tr("voted for %1").arg(text::of(candidate.id));
     }
+    return {isCampaigning(node) ? Text() : granted, denial};
 }
 
-Text noteOf(const NodeState& node, const raft::Configuration* members)
+Text remarkOn(const NodeState& node, const raft::Configuration* members)
 {
     if (node.up && node.incoming) {
         const std::uint64_t percent =
@@ -121,6 +112,9 @@ Text noteOf(const NodeState& node, const raft::Configuration* members)
         return percent > 0 ? SceneTr::tr("receiving snapshot: %1%").arg(percent)
                            : SceneTr::tr("receiving snapshot");
     }
+    const bool keepsRole = node.up && (node.role == Role::Leader || isCampaigning(node));
+    if (keepsRole && members != nullptr && !members->voters.empty() && !members->isMember(node.id))
+        return SceneTr::tr("not a member");
     // A node that lacks the joint entry still goes by the old configuration alone.
     if (members == nullptr || !members->isJoint() || !members->isVoter(node.id)
         || node.configuration != *members)
@@ -140,7 +134,6 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
         : !facts.knowsRoles && node.role == Role::Follower ? SceneTr::tr("role unknown")
                                                            : Narrator::role(node.role);
     label.status = label.role;
-    label.note = noteOf(node, members);
     label.isTroubled = !node.up || node.paused || facts.lacksMajority;
     if (!node.up)
         return label;
@@ -149,8 +142,6 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
     const raft::Configuration& own = knowsMembers ? node.configurationOr(*members) : node.configuration;
     const bool isOutsider = knowsMembers && !members->isMember(node.id);
     const bool keepsRole = node.role == Role::Leader || isCampaigning(node);
-    if (isOutsider && keepsRole && label.note.isEmpty())
-        label.note = SceneTr::tr("not a member");
     if (node.paused)
         label.status = SceneTr::tr("paused");
     else if (isOutsider && !keepsRole)
@@ -161,12 +152,36 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
         label.status = state.rulesOf(node.id).copiesToCommit() != 0 || state.violationCount > 0
             ? SceneTr::tr("cannot commit")
             : SceneTr::tr("no majority");
-    if (facts.knowsVotes) {
-        if (isCampaigning(node))
-            addTally(label, node, own, state.rulesOf(node.id));
-        addAnswers(label, node, state);
-    }
+    if (isPlayedByMoves(state) && !node.currentTerm.isZero())
+        label.ballot = node.votedFor ? SceneTr::tr("voted for %1").arg(text::of(*node.votedFor))
+                                     : SceneTr::tr("votedFor empty");
     return label;
+}
+
+Text noteOf(const NodeState& node, const ClusterState& state, bool knowsVotes)
+{
+    const raft::Configuration* members = state.members();
+    TextList lines = node.up && knowsVotes ? answersOf(node, state) : TextList();
+    if (knowsVotes && isCampaigning(node)) {
+        const raft::Configuration& own =
+            members != nullptr ? node.configurationOr(*members) : node.configuration;
+        lines.front() = tallyOf(node, own, state.rulesOf(node.id));
+    }
+    lines.push_back(remarkOn(node, members));
+    std::erase(lines, Text());
+    return Text::join(lines, "\n");
+}
+
+bool isCampaigning(const NodeState& node)
+{
+    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
+}
+
+Text withMajority(const Text& count, std::size_t needed, std::size_t voters)
+{
+    return (needed == voters / 2 + 1 ? SceneTr::tr("%1; a majority is %2", "2 votes, a number")
+                                     : SceneTr::tr("%1; it takes %2 in all", "2 votes, a number"))
+        .arg(count, needed);
 }
 
 const raft::trace::Violated* violationIn(const ClusterState& state)
@@ -223,9 +238,9 @@ Text jointNotice(const ClusterState& state, bool knowsProgress)
     const auto countOf = [&](const std::vector<raft::NodeId>& voters) {
         const auto [have, all, needed, half] =
             judge.count(leader ? leader->id : members->voters.front(), {voters, {}, {}}, hasAcknowledged);
-        return leader ? SceneTr::tr("(%1): has %2, needs %3", "voters, their acknowledgments, a majority")
-                            .arg(namesOf(voters), have, needed)
-                      : SceneTr::tr("(%1): needs %2", "voters, a majority").arg(namesOf(voters), needed);
+        const Text names = "(" + namesOf(voters) + ")";
+        const Text copies = SceneTr::tr("%n copies", nullptr, static_cast<int>(have));
+        return withMajority(leader ? names + ": " + copies : names, needed, all);
     };
     return (leader ? SceneTr::tr("Joint consensus on entry %1").arg(text::of(entry))
                    : SceneTr::tr("Joint consensus"))
@@ -329,11 +344,6 @@ Text rangeUpTo(raft::Index last)
     return last > raft::Index(1) ? "1–" + text::of(last) : text::of(last);
 }
 
-Text removedWord(bool isReplaced)
-{
-    return isReplaced ? SceneTr::tr("overwritten") : SceneTr::tr("deleted");
-}
-
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry)
 {
     return SceneTr::tr("Entry %1 of term %2 has just been removed from this log: %3")
@@ -406,6 +416,40 @@ Text nameOf(const raft::Message& message)
         break;
     }
     return Narrator::messageName(kind);
+}
+
+Text lossWords(raft::LossCause cause)
+{
+    using enum raft::LossCause;
+    switch (cause) {
+    case Cut:
+        return SceneTr::tr("lost: link cut");
+    case CutInFlight:
+        return SceneTr::tr("lost: cut in flight");
+    case Rule:
+        return SceneTr::tr("lost: packet rule");
+    case Loss:
+        return SceneTr::tr("lost: random loss");
+    case Corrupt:
+        return SceneTr::tr("lost: corrupted");
+    case QueueFull:
+        return SceneTr::tr("lost: queue full");
+    case ReceiverDown:
+        return SceneTr::tr("lost: node down");
+    case InboxFull:
+        return SceneTr::tr("lost: inbox full");
+    case StaleDisk:
+        return SceneTr::tr("lost: disk replaced");
+    case TooBig:
+        return SceneTr::tr("lost: too large");
+    case Rejected:
+        return SceneTr::tr("lost: rejected");
+    case Kernel:
+        return SceneTr::tr("lost: dropped by OS");
+    case ByHand:
+        break;
+    }
+    return SceneTr::tr("lost: dropped by you");
 }
 
 Text meaningOf(MessageKind kind)

@@ -9,24 +9,24 @@
 namespace ui::scene {
 
 struct NodeLabel {
-    Text role;             // "leader", also if it has no majority
-    Text status;           // beside its name: the role, or what matters more, such as "paused"
-    Text vote;             // during an election: "voted for S2", or a candidate's "2 votes, needs 3"
-    Text denial;           // "denied S3" and the reason in a second line, while that election lasts
-    Text note;             // "old voter", "receiving snapshot: 40%"
-    std::size_t votes = 0; // that a candidate has, its own included
+    Text role;   // "leader", also if it has no majority
+    Text status; // beside its name: the role, or what matters more, such as "paused"
+    Text ballot; // in a run of Break it, where the next move depends on it: "voted for S2"
     bool isTroubled = false;
     friend bool operator==(const NodeLabel&, const NodeLabel&) = default;
 };
 
 struct NodeFacts {
     bool knowsRoles = true;
-    bool knowsVotes = true;
     bool lacksMajority = false;
 };
 
 NodeLabel labelOf(const raft::trace::NodeState& node, const raft::trace::ClusterState& state,
                   NodeFacts facts);
+// What a node says while it is in focus, a line for each fact: its tally, its vote, "denied S3" with the reason, "old voter".
+Text noteOf(const raft::trace::NodeState& node, const raft::trace::ClusterState& state, bool knowsVotes);
+bool isCampaigning(const raft::trace::NodeState& node);
+Text withMajority(const Text& count, std::size_t needed, std::size_t voters); // "2 votes; a majority is 3"
 
 // What the picture says about the whole cluster. Each is empty if there is nothing to say.
 // Of several violations, it names the first of a property in Figure 3 of the paper, or else the first of all.
@@ -61,7 +61,6 @@ Text titleOf(raft::RuleSet set);
 
 Text wordsOf(const raft::Entry& entry); // few enough for a cell: "set x 3", "no-op", or none
 Text rangeUpTo(raft::Index last);       // of a snapshot: "1–20"
-Text removedWord(bool isReplaced);      // for an entry that a log had a moment ago
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();
 Text aboutTimer();
@@ -80,6 +79,7 @@ Text datedCaption(); // stands above an old caption; %1 is its time
 // Heartbeats and their replies are many and alike, so they are drawn faintly.
 bool isRoutine(const raft::Message& message);
 Text nameOf(const raft::Message& message); // a word beside the message: "vote", "denied"
+Text lossWords(raft::LossCause cause);     // "lost: node down"
 Text meaningOf(raft::MessageKind kind);    // a sentence for a reader who points at it
 
 // In slow motion, messages are large and show what they carry. Beyond these limits they would hide each other.

@@ -2,7 +2,6 @@
 #include "raftcore/analysis/narration/sides.h"
 
 #include "raftcore/analysis/index/judge.h"
-#include "raftcore/analysis/narration/datacenterwords.h"
 
 #include <algorithm>
 #include <map>
@@ -211,20 +210,6 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
     return best;
 }
 
-std::vector<std::size_t> placesFor(const raft::trace::ClusterState& state, const std::vector<Side>& sides,
-                                   bool isRing)
-{
-    if (!isRing || state.dataCenters.isEmpty())
-        return placesFor(sides, state.nodes.size(), isRing);
-    std::vector<std::size_t> places(state.nodes.size());
-    std::size_t next = 0;
-    for (const raft::trace::DataCenter& frame : scene::framesOf(state)) {
-        for (const raft::NodeId& id : frame.nodes)
-            places[static_cast<std::size_t>(state.node(id) - state.nodes.data())] = next++;
-    }
-    return places;
-}
-
 Standing standingOf(const Side& side, const ClusterState& state)
 {
     const raft::index::Judge judge(state);
@@ -235,22 +220,24 @@ Standing standingOf(const Side& side, const ClusterState& state)
     };
     const auto isRunning = [&](const NodeId& id) { return isHere(id) && canVote(*state.node(id)); };
     const auto share = [&](const std::vector<NodeId>& voters) {
-        return SidesTr::tr("%1 of %2", "voters").arg(std::ranges::count_if(voters, isHere), voters.size());
+        return SidesTr::tr("%1 of %2", "voters").arg(std::ranges::count_if(voters, isRunning), voters.size());
     };
-    const Text count = members.isJoint() ? SidesTr::tr("%1 old and %2 new", "shares of voters")
-                                               .arg(share(members.outgoing), share(members.voters))
-                                         : share(members.voters);
+    Text count = members.isJoint() ? SidesTr::tr("%1 old and %2 new", "shares of voters")
+                                         .arg(share(members.outgoing), share(members.voters))
+                                   : share(members.voters);
+    if (std::ranges::any_of(side, [&](std::size_t i) {
+            return members.isVoter(state.nodes[i].id) && !canVote(state.nodes[i]);
+        }))
+        count = SidesTr::tr("%1 can vote", "3 of 5").arg(count);
     if (const raft::RuleBook rules = state.rules(); rules.votesToWin() != 0 || rules.copiesToCommit() != 0)
         return {count, head.canLead}; // A majority decides nothing here.
     if (quorumState(members, isRunning) != QuorumState::Won) {
         const bool isMinority = !members.isJoint()
             && 2 * std::ranges::count_if(members.voters, isHere) < std::ssize(members.voters);
-        return {(quorumState(members, isHere) == QuorumState::Won ? SidesTr::tr("%1, but too few can vote")
-                     : isMinority                                 ? SidesTr::tr("minority, %1")
-                                                                  : SidesTr::tr("no majority, %1"))
-                    .arg(count),
+        return {(isMinority ? SidesTr::tr("minority, %1") : SidesTr::tr("no majority, %1")).arg(count),
                 head.canLead};
     }
+
     TextList hubs;    // the nodes that reach a majority
     TextList bridges; // These reach all nodes in spite of the partition.
     std::size_t fewestReached = state.nodes.size();
@@ -268,7 +255,10 @@ Standing standingOf(const Side& side, const ClusterState& state)
             hubs.push_back(text::of(own));
         else
             hasOthers = true;
-        const auto reached = static_cast<std::size_t>(std::ranges::count_if(members.voters, isLinked));
+        const auto reached =
+            static_cast<std::size_t>(std::ranges::count_if(members.voters, [&](const NodeId& id) {
+                return state.node(id) != nullptr && canVote(*state.node(id)) && isLinked(id);
+            }));
         fewestReached = std::min(fewestReached, reached);
         mostReached = std::max(mostReached, reached);
         if (std::ranges::all_of(state.nodes, isLinked, &NodeState::id))
@@ -284,7 +274,7 @@ Standing standingOf(const Side& side, const ClusterState& state)
                                               : SidesTr::tr("majority only for %1", "nodes"))
                     .arg(Text::list(hubs)),
                 true};
-    if (!members.isJoint() && std::cmp_less(fewestReached, std::ranges::count_if(members.voters, isHere)))
+    if (!members.isJoint() && std::cmp_less(fewestReached, std::ranges::count_if(members.voters, isRunning)))
         return {(fewestReached == mostReached ? SidesTr::tr("each node reaches %1 of %2")
                                               : SidesTr::tr("each node reaches at least %1 of %2"))
                     .arg(fewestReached, members.voters.size()),

@@ -15,9 +15,6 @@ std::vector<Side> sidesOf(const raft::trace::ClusterState& state);
 
 // The place of each node, such that the nodes of a side are neighbors and few nodes have to move.
 std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t nodes, bool isRing);
-// On a ring, the nodes of a data center are neighbors instead, and stay in their places during a partition.
-std::vector<std::size_t> placesFor(const raft::trace::ClusterState& state, const std::vector<Side>& sides,
-                                   bool isRing);
 
 struct Standing {
     Text label;               // "majority, 3 of 5"

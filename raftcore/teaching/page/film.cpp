@@ -10,7 +10,7 @@
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
-#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/scenelabels.h"
 #include "raftcore/analysis/narration/sides.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
@@ -263,10 +263,10 @@ private:
     // Few of them differ, so each is stored once, as a text.
     std::int64_t codeOf(const ui::scene::Overlay& overlay)
     {
-        Values values{ui::scene::wordsOf(overlay), static_cast<int>(overlay.verdict),
+        Values values{ui::scene::checkWords(overlay), static_cast<int>(overlay.verdict),
                       overlay.prevLogIndex.value(), overlay.prevLogTerm.value()};
-        for (const Term term : overlay.terms)
-            values.emplace_back(term.value());
+        for (const EntryPtr& entry : overlay.entries)
+            values.emplace_back(entry->term.value());
         return textOf(Value(values).json());
     }
 
@@ -274,10 +274,10 @@ private:
     {
         if (m_step.empty() || m_state.n < m_stepSpan.last)
             return;
-        ui::scene::Overlays own;
+        std::optional<ui::scene::Overlay> own;
         if (!m_state.ended.empty() && m_state.ended.back().event == m_stepSpan.first)
-            ui::scene::addOverlay(own, m_state.ended.back().packet.id, m_state, m_run.header());
-        m_step.push_back(own.empty() ? 0 : codeOf(own.begin()->second));
+            own = ui::scene::overlayOf(m_state.ended.back().packet.id, m_state, m_run.header());
+        m_step.push_back(own ? codeOf(*own) : 0);
         m_steps.add(frame(), std::exchange(m_step, {}));
         const ui::scene::Overlays recent = ui::scene::recentOverlays(m_state, m_run.header(), m_now);
         for (auto& [id, tracks] : m_nodes) {
@@ -285,7 +285,9 @@ private:
             if (found == recent.end())
                 tracks.overlay.set(frame(), {});
             else
-                tracks.overlay.set(frame(), {codeOf(found->second), found->second.until.count()});
+                tracks.overlay.set(
+                    frame(),
+                    {codeOf(found->second), (*found->second.handledAt + ui::scene::commitStays).count()});
         }
     }
 
@@ -464,14 +466,14 @@ private:
         const bool lacksMajority =
             node.up && node.role == Role::Leader && knows(Known::Rules) && !index::canCommit(m_state, node);
         const ui::scene::NodeLabel label =
-            ui::scene::labelOf(node, m_state, {knows(Known::Roles), knows(Known::Votes), lacksMajority});
+            ui::scene::labelOf(node, m_state, {knows(Known::Roles), lacksMajority});
         Text look = !node.up                                      ? "down"
             : !knows(Known::Roles) && node.role == Role::Follower ? "unknown"
                                                                   : Text(toString(node.role));
         if (node.up && label.isTroubled)
             look += node.paused ? " paused" : " stranded";
         std::string votes;
-        if (label.votes > 0) {
+        if (knows(Known::Votes) && ui::scene::isCampaigning(node)) {
             votes = "●";
             for (const trace::VoteView& vote : node.votes) {
                 if (vote.standing == trace::VoteStanding::Granted)
@@ -484,8 +486,8 @@ private:
             frame(),
             {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
-             textOf(label.role), textOf(label.vote), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
-             textOf(label.denial), textOf(label.note)});
+             textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
+             textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))), 0});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -541,7 +543,7 @@ private:
         }
         m_faults.set(frame(), cuts);
         const std::vector<ui::Side> sides = ui::sidesOf(m_state);
-        const std::vector<std::size_t> places = ui::placesFor(m_state, sides, true);
+        const std::vector<std::size_t> places = ui::placesFor(sides, m_state.nodes.size(), true);
         Row row{std::ssize(places)};
         std::ranges::transform(places, std::back_inserter(row), whole);
         for (const ui::Side& side : sides) {
@@ -560,10 +562,11 @@ private:
         for (const ui::scene::DataCenterLabel& label : labels)
             row.insert(row.end(),
                        {textOf(ui::text::of(label.name)), textOf(label.title), textOf(label.verdict),
-                        textOf(label.briefVerdict), static_cast<int>(label.tone), std::ssize(label.nodes)});
-        for (const ui::scene::PairLabel& pair : ui::scene::labelsOfPairs(m_state, m_run.header().delay))
+                        textOf(label.verdict), static_cast<int>(label.tone), std::ssize(label.nodes)});
+        for (const ui::scene::PairLabel& pair :
+             ui::scene::labelsOfPairs(m_state, m_run.header().delay, m_now))
             row.insert(row.end(),
-                       {whole(pair.one), whole(pair.other), textOf(pair.delay), textOf(pair.withNames)});
+                       {whole(pair.one), whole(pair.other), textOf(pair.delay), textOf(pair.about)});
         m_centers.set(frame(), row);
     }
 
@@ -654,7 +657,9 @@ private:
         const std::int64_t description = row[4];
         if (const auto* request = std::get_if<AppendEntries>(packet.msg.get());
             request != nullptr && m_requests.insert(description).second)
-            m_newRequests.push_back({description, codeOf(ui::scene::overlayOf(*request))});
+            m_newRequests.push_back({description,
+                                     codeOf({packet.id, packet.from, packet.to, request->prevLogIndex,
+                                             request->prevLogTerm, request->entries})});
         const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
         row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
         for (const ui::scene::CarriedEntry& entry : cargo.entries)

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/focus.h"
+
+#include <algorithm>
+
+namespace ui::scene {
+
+using raft::trace::ClusterState;
+using raft::trace::NodeState;
+
+bool Focus::has(const raft::NodeId& node) const
+{
+    return std::ranges::find(nodes, node) != nodes.end();
+}
+
+bool Focus::covers(const raft::NodeId& one, const raft::NodeId& other) const
+{
+    if (hasLink())
+        return (one == from && other == to) || (one == to && other == from);
+    return has(one) || has(other);
+}
+
+Focus usualFocus(const ClusterState& state)
+{
+    const NodeState* candidate = nullptr;
+    for (const NodeState& node : state.nodes) {
+        const bool campaigns =
+            node.up && (node.role == raft::Role::Candidate || node.role == raft::Role::PreCandidate);
+        if (campaigns && (candidate == nullptr || node.roleSince > candidate->roleSince))
+            candidate = &node;
+    }
+    Focus focus;
+    for (const NodeState* node : {candidate, state.leader()}) {
+        if (node != nullptr)
+            focus.nodes.push_back(node->id);
+    }
+    return focus;
+}
+
+std::optional<Focus> focusOnPacket(raft::PacketId packet, const ClusterState& state, Focus::Source source)
+{
+    const auto focusOn = [source](const raft::trace::PacketState& found) {
+        return Focus{source, {found.to}, found.from, found.to, found.id};
+    };
+    if (const auto flying = state.inFlight.find(packet); flying != state.inFlight.end())
+        return focusOn(flying->second);
+    const auto ended = std::find_if(state.ended.rbegin(), state.ended.rend(),
+                                    [packet](const auto& each) { return each.packet.id == packet; });
+    return ended != state.ended.rend() ? std::optional(focusOn(ended->packet)) : std::nullopt;
+}
+
+std::optional<Focus> focusOnEvent(const raft::trace::Event& event, const ClusterState& state,
+                                  Focus::Source source)
+{
+    std::optional<Focus> focus;
+    if (const auto* sent = std::get_if<raft::trace::PacketSent>(&event.body))
+        focus = focusOnPacket(sent->id, state, source);
+    else if (const auto* delivered = std::get_if<raft::trace::PacketDelivered>(&event.body))
+        focus = focusOnPacket(delivered->id, state, source);
+    else if (const auto* lost = std::get_if<raft::trace::PacketLost>(&event.body))
+        focus = focusOnPacket(lost->id, state, source);
+    if (!focus && state.node(event.node) != nullptr)
+        focus = Focus{source, {event.node}};
+    return focus;
+}
+
+} // namespace ui::scene

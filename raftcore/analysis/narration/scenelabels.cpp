@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/scenelabels.h"
+
+#include "raftcore/analysis/index/judge.h"
+
+#include <algorithm>
+
+namespace ui::scene {
+
+using raft::trace::ClusterState;
+using raft::trace::NodeState;
+
+namespace {
+
+// Hands out the labels, in the order of their importance.
+class Labeller {
+public:
+    Labeller(const ClusterState& state, const Viewing& viewing)
+        : m_state(state)
+        , m_viewing(viewing)
+        , m_focus(viewing.focus.value_or(usualFocus(state)))
+        , m_scene{m_focus, viewing.news}
+    { }
+
+    Scene finish() &&
+    {
+        addCards();
+        if (m_focus.packet && m_focus.source == Focus::Source::User)
+            m_scene.describesPacket = take();
+        addNodeNotes();
+        if (m_viewing.header != nullptr)
+            addLogLabels();
+        addPacketNames();
+        return std::move(m_scene);
+    }
+
+private:
+    bool take(std::size_t limit = maxLabels)
+    {
+        if (m_used >= limit)
+            return false;
+        ++m_used;
+        return true;
+    }
+
+    void addNotice(Notice::Kind kind, const Text& words, std::size_t limit)
+    {
+        if (!words.isEmpty() && take(limit))
+            m_scene.notices.push_back({kind, words});
+    }
+
+    void addCards()
+    {
+        m_scene.frames = labelsOfFrames(m_state);
+        m_scene.pairs = labelsOfPairs(m_state, m_viewing.usualDelay, m_viewing.playhead);
+        m_used = std::min(m_scene.pairs.size(), maxCountedDelays);
+        addNotice(Notice::Kind::Violation, violationNotice(m_state), maxLabels);
+        addNotice(Notice::Kind::RulesOff, m_viewing.rulesOff, maxLabels);
+        addNotice(Notice::Kind::Members, jointNotice(m_state, m_viewing.progress), maxLabels);
+
+        std::vector<const raft::trace::ClientRequestView*> requests;
+        if (m_viewing.client)
+            requests = requestsOf(m_state, freshSince(m_viewing));
+        std::vector<const raft::trace::ClientRequestView*> lesser;
+        for (const raft::trace::ClientRequestView* asked : requests) {
+            if (asked != requests.front() && !labelOf(*asked, m_state).showsLoss)
+                lesser.push_back(asked);
+            else if (take(maxCardLabels))
+                m_scene.requests.push_back(asked);
+        }
+        addSides();
+        addNotice(Notice::Kind::Neutral, m_viewing.remark, maxCardLabels);
+        for (const raft::trace::ClientRequestView* asked : lesser) {
+            const bool isNews = !asked->response || asked->changedAt > freshSince(m_viewing);
+            if ((isNews || isPlayedByMoves(m_state)) && take(maxCardLabels))
+                m_scene.requests.push_back(asked);
+        }
+    }
+
+    void addSides()
+    {
+        for (Side& side : sidesOf(m_state)) {
+            const Standing standing = standingOf(side, m_state);
+            m_scene.sides.push_back({std::move(side), standing});
+        }
+        TextList said;
+        for (const bool hasMajority : {true, false}) {
+            for (auto& [nodes, standing] : m_scene.sides) {
+                if (standing.hasMajority != hasMajority)
+                    continue;
+                if (std::ranges::count(said, standing.label) == 0 && take(maxCardLabels))
+                    said.push_back(standing.label);
+                else
+                    standing.label = {};
+            }
+        }
+    }
+
+    // The focus on a candidate includes its election: its rivals, and the nodes that have denied it their vote.
+    [[nodiscard]] std::vector<raft::NodeId> nodesWithNotes() const
+    {
+        std::vector<raft::NodeId> nodes = m_focus.nodes;
+        const auto add = [&nodes](const raft::NodeId& id) {
+            if (std::ranges::count(nodes, id) == 0)
+                nodes.push_back(id);
+        };
+        for (const NodeState& candidate : m_state.nodes) {
+            if (!isCampaigning(candidate) || !m_focus.has(candidate.id))
+                continue;
+            for (const NodeState& rival : m_state.nodes) {
+                if (isCampaigning(rival) && rival.currentTerm == candidate.currentTerm)
+                    add(rival.id);
+            }
+            for (const raft::trace::VoteView& vote : candidate.votes) {
+                if (vote.denial)
+                    add(vote.voter);
+            }
+        }
+        return nodes;
+    }
+
+    // Equal notes are one, which stands at the first of its nodes and names them all.
+    void addNodeNotes()
+    {
+        std::vector<std::pair<Text, std::vector<raft::NodeId>>> notes;
+        for (const raft::NodeId& id : nodesWithNotes()) {
+            const NodeState* node = m_state.node(id);
+            const Text words = node != nullptr ? noteOf(*node, m_state, m_viewing.votes) : Text();
+            const auto equal = std::ranges::find(notes, words, &decltype(notes)::value_type::first);
+            if (equal != notes.end())
+                equal->second.push_back(id);
+            else if (!words.isEmpty())
+                notes.push_back({words, {id}});
+        }
+        for (const auto& [words, nodes] : notes) {
+            if (take())
+                m_scene.nodeNotes[nodes.front()] = nodes.size() == 1 ? words : namesOf(nodes) + ":\n" + words;
+        }
+    }
+
+    // The leader whose knowledge is shown: one in focus, or else the one that the focus follows.
+    [[nodiscard]] const NodeState* leaderInFocus() const
+    {
+        const auto ifLeading = [this](const raft::NodeId& id) -> const NodeState* {
+            const NodeState* node = m_state.node(id);
+            return node != nullptr && node->up && node->role == raft::Role::Leader ? node : nullptr;
+        };
+        std::vector<raft::NodeId> asked{m_focus.from, m_focus.to};
+        asked.insert(asked.end(), m_focus.nodes.begin(), m_focus.nodes.end());
+        for (const raft::NodeId& id : m_focus.nodes) {
+            if (const NodeState* node = m_state.node(id); node != nullptr && node->leader)
+                asked.push_back(*node->leader);
+        }
+        const auto found = std::ranges::find_if(asked, ifLeading);
+        return found != asked.end() ? ifLeading(*found) : m_state.leader();
+    }
+
+    // The packet in focus, or else the one of its nodes that tells the most.
+    [[nodiscard]] std::optional<Overlay> requestInFocus() const
+    {
+        const raft::trace::Header& header = *m_viewing.header;
+        if (auto own = m_focus.packet ? overlayOf(*m_focus.packet, m_state, header) : std::nullopt)
+            return withConflict(*own, m_viewing.news);
+        if (!m_viewing.isSlow)
+            return std::nullopt;
+        std::optional<Overlay> best;
+        const auto rankOf = [](const Overlay& each) {
+            return std::pair(each.replaced.has_value(), each.verdict == Overlay::Verdict::Mismatch);
+        };
+        for (const auto& [to, recent] : recentOverlays(m_state, header, m_viewing.playhead)) {
+            const Overlay handled = withConflict(recent, m_viewing.news);
+            if (m_focus.covers(handled.from, to) && (!best || rankOf(handled) > rankOf(*best)))
+                best = handled;
+        }
+        for (auto each = m_state.inFlight.begin(); !best && each != m_state.inFlight.end(); ++each) {
+            const raft::trace::PacketState& packet = each->second;
+            if (packet.msg && !isRoutine(*packet.msg) && m_focus.covers(packet.from, packet.to))
+                best = overlayOf(packet.id, m_state, header);
+        }
+        return best;
+    }
+
+    bool addLogNote(LogNote::Kind kind, const Text& words)
+    {
+        if (m_scene.logNotes.size() >= m_viewing.logs.notes || !take())
+            return false;
+        m_scene.logNotes.push_back({kind, words});
+        return true;
+    }
+
+    // At speed, the count changes too fast to be read, unless the leader is stuck.
+    void addCounts(const NodeState& leader)
+    {
+        const bool isAboutLeader = m_focus.has(leader.id) || !m_focus.index.isZero();
+        if (!isAboutLeader || !m_viewing.logs.mayCount || !m_viewing.header->knows(raft::trace::Known::Rules))
+            return;
+        const NodeState* holder = m_focus.index.isZero() ? nullptr : m_state.node(m_focus.nodes.front());
+        if (holder != nullptr && holder->log.termAt(m_focus.index) != leader.log.termAt(m_focus.index))
+            return;
+        for (const CommitCount& count : commitCountsOf(leader, m_state, m_focus.index)) {
+            const bool canBeRead = m_viewing.isSlow || m_focus.source == Focus::Source::User
+                || count.isBlocked || !raft::index::canCommit(m_state, leader);
+            const auto kind = count.isBlocked ? LogNote::Kind::BlockedCount : LogNote::Kind::Count;
+            if (canBeRead && addLogNote(kind, count.words) && !m_scene.counted && !m_scene.strip)
+                m_scene.counted = count;
+        }
+    }
+
+    // A leader in focus shows its indexes only while a follower is behind, because they say nothing new otherwise.
+    void addProgress(const NodeState& leader)
+    {
+        if (!m_viewing.isSlow && m_focus.source != Focus::Source::User)
+            return;
+        std::vector<ProgressMark> marks;
+        bool isWorthIt = m_focus.source == Focus::Source::User;
+        for (const raft::trace::ProgressView& peer : leader.progress) {
+            const bool isMeant = m_scene.strip
+                ? m_scene.strip->request.from == leader.id && m_scene.strip->request.to == peer.peer
+                : m_focus.covers(leader.id, peer.peer);
+            if (!isMeant || peer.peer == leader.id)
+                continue;
+            marks.push_back({peer.peer, std::max(peer.next, raft::Index(1)), peer.match});
+            isWorthIt = isWorthIt || peer.match != leader.log.lastIndex() || m_focus.has(peer.peer);
+        }
+        if (marks.empty() || !isWorthIt || leader.log.lastIndex().isZero())
+            return;
+        const Text words = marks.size() == 1
+            ? progressWords(leader.id, marks.front().follower, marks.front().match, marks.front().next)
+            : progressWords(leader.id);
+        if (addLogNote(LogNote::Kind::Progress, words))
+            m_scene.marks = std::move(marks);
+    }
+
+    void addLogLabels()
+    {
+        const std::optional<Overlay> request = m_viewing.logs.hasStrip ? requestInFocus() : std::nullopt;
+        if (request && take())
+            m_scene.strip = Strip{*request, titleOf(*request)};
+        const NodeState* leader = m_viewing.progress ? leaderInFocus() : nullptr;
+        if (leader != nullptr)
+            addCounts(*leader);
+        if (m_scene.strip) {
+            if (const Text words = conflictWords(*request); !words.isEmpty() && take())
+                m_scene.strip->conflict = words;
+            if (const Text words = checkWords(*request); !words.isEmpty() && take())
+                m_scene.strip->check = words;
+        }
+        if (leader != nullptr)
+            addProgress(*leader);
+    }
+
+    // Of packets with equal words, only the first has them.
+    void namePacket(raft::PacketId id, const Text& words)
+    {
+        const auto isEqual = [&words](const auto& named) { return named.second == words; };
+        const bool isDescribed = m_scene.describesPacket && m_focus.packet == id;
+        if (!isDescribed && std::ranges::none_of(m_scene.packetNames, isEqual) && take())
+            m_scene.packetNames[id] = words;
+    }
+
+    void addPacketNames()
+    {
+        const bool namesFlying = !m_scene.describesPacket && (m_viewing.isSlow || m_focus.hasLink());
+        const bool isLinkChosen = m_focus.hasLink() && m_focus.source == Focus::Source::User;
+        const auto nameFlying = [&](const raft::trace::PacketState& packet) {
+            if (packet.msg && packet.where == raft::PacketPlace::Link
+                && m_focus.covers(packet.from, packet.to) && (isLinkChosen || !isRoutine(*packet.msg)))
+                namePacket(packet.id, nameOf(*packet.msg));
+        };
+        if (namesFlying && m_scene.strip && m_state.inFlight.contains(m_scene.strip->request.packet))
+            nameFlying(m_state.inFlight.at(m_scene.strip->request.packet));
+        for (auto each = m_state.inFlight.begin();
+             namesFlying && each != m_state.inFlight.end() && m_used < maxLabels; ++each)
+            nameFlying(each->second);
+        for (const raft::trace::EndedPacket& ended : m_state.ended) {
+            // The border of a partition explains itself.
+            const bool hasCause = ended.lost && (ended.lost != raft::LossCause::Cut || m_scene.sides.empty());
+            if (hasCause && m_used < maxLabels && ended.endedAt + m_viewing.fade > m_viewing.playhead
+                && ended.packet.msg && !isRoutine(*ended.packet.msg))
+                namePacket(ended.packet.id, lossWords(*ended.lost));
+        }
+    }
+
+    const ClusterState& m_state;
+    const Viewing& m_viewing;
+    Focus m_focus;
+    Scene m_scene;
+    std::size_t m_used = 0;
+};
+
+} // namespace
+
+Scene sceneOf(const ClusterState& state, const Viewing& viewing)
+{
+    return Labeller(state, viewing).finish();
+}
+
+} // namespace ui::scene
