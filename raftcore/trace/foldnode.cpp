@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/fold.h"
+#include "raftcore/trace/foldlogs.h"
 #include "raftcore/trace/import/importer.h"
 #include "raftcore/trace/jsontext.h"
 
@@ -7,10 +8,41 @@
 
 namespace raft::trace {
 
+namespace {
+
+// How many of a stopped node's pending writes are still on their way to its disk. The Lab records a loss with a `disk`
+// event. A live cluster records none, and neither do the crash points before a write.
+std::size_t writesUnderWay(const NodeState& me, const std::vector<ActiveFault>& faults)
+{
+    const std::deque<PendingWrite>& pending = me.disk.pending;
+    auto end = pending.end();
+    const auto* crash = me.stopped ? std::get_if<why::CrashedAt>(&*me.stopped) : nullptr;
+    const std::optional<CrashPoint> point = crash != nullptr ? crashPointFromString(crash->point) : std::nullopt;
+    if (!pending.empty()
+        && (point == CrashPoint::BeforeVoteDurable || point == CrashPoint::BeforeAppendDurable
+            || point == CrashPoint::BeforeSnapshotDurable))
+        --end;
+    for (const ActiveFault& active : faults) {
+        if (const auto* loses = std::get_if<fault::LoseWrites>(&active.fault); loses && loses->node == me.id)
+            end = std::find_if(pending.begin(), end, [&](const PendingWrite& write) { return write.startedAt >= active.since; });
+    }
+    return static_cast<std::size_t>(end - pending.begin());
+}
+
+} // namespace
+
 // All volatile state goes (Figure 2: commitIndex, lastApplied, nextIndex, matchIndex; the role, what it waits
-// for, and the state machine). What is left is what the disk holds.
+// for, and the state machine). What is left is what the disk holds, and the writes that outlive the process.
+// Their entries stay in the log, and become durable there.
 void Fold::forgetVolatile(NodeState& me)
 {
+    DiskView left = me.disk;
+    left.pending.resize(writesUnderWay(me, m_state.faults));
+    me.durableIndex = left.log.lastIndex();
+    for (PendingWrite& write : left.pending) {
+        me.durableIndex = std::min(me.durableIndex, write.firstNew.previous());
+        foldlogs::carryOut(left, write);
+    }
     me.role = Role::Follower;
     me.roleSince = m_state.t;
     me.leader.reset();
@@ -22,14 +54,13 @@ void Fold::forgetVolatile(NodeState& me)
     me.transferTimer.reset();
     me.incoming.reset();
     me.paused = false;
-    me.currentTerm = me.disk.durable.term;
-    me.votedFor = me.disk.durable.votedFor;
+    me.currentTerm = left.durable.term;
+    me.votedFor = left.durable.votedFor;
     // A snapshot stands for what was committed (§7).
-    me.commitIndex = std::max(me.disk.durable.commitIndex, me.disk.durable.snapshotIndex);
+    me.commitIndex = std::max(left.durable.commitIndex, left.durable.snapshotIndex);
     me.lastApplied = Index();
-    me.snapshot = me.disk.snapshot;
-    me.log = me.disk.log;
-    me.durableIndex = me.log.lastIndex();
+    me.snapshot = left.snapshot;
+    me.log = std::move(left.log);
     me.unwritten = me.log.lastIndex().next();
     if (!me.keyValues || !me.keyValues->empty())
         me.keyValues = std::make_shared<KeyValues>();
@@ -85,9 +116,9 @@ void Fold::on(NodeState& me, const Stopped& event)
         me.disk.durable.term = me.currentTerm;
         me.disk.durable.votedFor = me.votedFor;
     }
-    forgetVolatile(me);
     me.up = false;
     me.stopped = event.why;
+    forgetVolatile(me);
     // A vote that was decided, but whose answer waited for the disk, will never be sent.
     for (const NodeState& candidate : m_state.nodes)
         voteLost(me.id, candidate.id);

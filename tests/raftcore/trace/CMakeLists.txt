@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 foreach(name codec store spilledlist fold foldroles history file docs)
-  raftarium_test(tst_trace${name} SOURCES tst_trace${name}.cpp LINK raftcore_trace test_support_trace LABELS trace)
+  raftarium_test(tst_trace${name} SOURCES tst_trace${name}.cpp LINK raftcore_trace raftcore_soak test_support_trace LABELS trace)
 endforeach()
 add_subdirectory(export)
 add_subdirectory(import)

@@ -5,6 +5,7 @@
 
 #include "raftcore/trace/filler.h"
 #include "raftcore/trace/store.h"
+#include "tests/raftcore/analysis/narration/chaosrun.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 
@@ -71,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(f[s1].disk.durable.lastIndex, Index(2));
         f.kill(s1);
         QVERIFY(!f[s1].up && f[s1].stopped && f[s1].role == Role::Follower);
-        QCOMPARE(f[s1].log.lastIndex(), Index(2));
+        QCOMPARE(f[s1].durableIndex, Index(2));
         f.start(s1, Term(1), Index(2), Term(1), s1);
         QCOMPARE(f[s1].log.lastIndex(), Index(2));
         QCOMPARE(f[s1].currentTerm, Term(1));
@@ -84,11 +85,57 @@ private Q_SLOTS:
     {
         Folded f;
         f.start(s1).campaign(s1, 1).append(s1, 1, 1).write(s1, 1).append(s1, 2, 1).write(s1, 2).kill(s1);
-        QVERIFY(f[s1].log.isEmpty());
-        f.durable(s1, 2);
-        QCOMPARE(f[s1].log.lastIndex(), Index(2));
-        QCOMPARE(f[s1].currentTerm, Term(1));
+        for (std::uint64_t token = 0; token <= 2; ++token) { // Only the durability changes while the node is down.
+            f.durable(s1, token);
+            QCOMPARE(f[s1].log.lastIndex(), Index(2));
+            QCOMPARE(f[s1].durableIndex, Index(token));
+            QCOMPARE(f[s1].currentTerm, Term(1));
+        }
         QVERIFY(f[s1].stopped && !f[s1].up);
+    }
+
+    void aWriteThatNeverReachesTheDiskGoesWithTheCrash()
+    {
+        Folded atPoint, losing;
+        atPoint.start(s1).append(s1, 1, 1).write(s1, 1).append(s1, 2, 1).write(s1, 2);
+        atPoint.add(s1, Stopped{why::CrashedAt{"before-append-durable"}});
+        QCOMPARE(atPoint[s1].log.lastIndex(), Index(1));
+        losing.start(s1).append(s1, 1, 1).write(s1, 1).add({}, FaultBegan{1, fault::LoseWrites{s1}});
+        losing.append(s1, 2, 1).write(s1, 2).kill(s1);
+        QCOMPARE(losing[s1].log.lastIndex(), Index(1));
+    }
+
+    void aNodeThatIsDownShowsWhatItWillFindAtItsStart()
+    {
+        int withWritesUnderWay = 0;
+        for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+            const auto run = chaosRun(seed, RuleBook());
+            ClusterState state(run->header());
+            std::map<NodeId, std::tuple<Term, Index, Term>> shown; // of the nodes that are down
+            std::uint64_t changedAt = 0;
+            run->forEach(1, run->size(), [&](const Event& event) {
+                state.apply(event);
+                const NodeState* me = state.node(event.node);
+                if (me == nullptr)
+                    return true;
+                const std::tuple now(me->currentTerm, me->log.lastIndex(), me->log.lastTerm());
+                if (std::holds_alternative<DiskChanged>(event.body)) { // A fault has changed the disk.
+                    shown.erase(me->id);
+                    return true;
+                }
+                if (const auto before = shown.find(me->id); before != shown.end() && before->second != now)
+                    changedAt = event.n;
+                if (me->up) {
+                    shown.erase(me->id);
+                } else if (std::holds_alternative<Stopped>(event.body)) {
+                    shown[me->id] = now;
+                    withWritesUnderWay += me->durableIndex < me->log.lastIndex() ? 1 : 0;
+                }
+                return changedAt == 0;
+            });
+            QVERIFY2(changedAt == 0, qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(changedAt)));
+        }
+        QVERIFY(withWritesUnderWay > 0);
     }
 
     void aWriteWhoseEndNobodySawIsFoundAtTheStart()
@@ -112,8 +159,8 @@ private Q_SLOTS:
         f.write(s1, 2);
         ClusterState crashed = f.state;
         crashed.apply({f.state.n + 1, f.state.t, s1, Stopped{why::Killed{}}});
-        QCOMPARE(crashed.node(s1)->log.lastIndex(), Index(3));
-        QCOMPARE(crashed.node(s1)->log.lastTerm(), Term(1));
+        QCOMPARE(crashed.node(s1)->disk.log.lastIndex(), Index(3));
+        QCOMPARE(crashed.node(s1)->disk.log.lastTerm(), Term(1));
         f.durable(s1, 2).kill(s1);
         QCOMPARE(f[s1].log.lastIndex(), Index(2));
         QCOMPARE(f[s1].log.lastTerm(), Term(2));
