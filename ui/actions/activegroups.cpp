@@ -2,6 +2,8 @@
 #include "ui/actions/activegroups.h"
 
 #include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/useraction.h"
 
 #include <QCoreApplication>
 
@@ -30,20 +32,35 @@ std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state)
         active.id = active.repeat->id;
     std::ranges::stable_sort(listed, {}, &ActiveFault::id);
     for (ActiveFault& active : wrongNow(state)) {
-        if (active.repeat && std::ranges::count(listed, active.repeat->id, &ActiveFault::id) > 0)
-            continue;
+        if (active.repeat && std::ranges::count(listed, active.repeat->id, &ActiveFault::id) > 0) {
+            const bool staysDown = active.repeat->lasts == raft::Duration::zero()
+                && std::holds_alternative<raft::trace::fault::Down>(active.fault);
+            if (!staysDown)
+                continue;
+            active.action = active.event; // It outlasts its round, so it is listed by itself.
+        }
         active.repeat.reset();
         listed.push_back(std::move(active));
     }
     return groupedByAction(listed);
 }
 
-QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state)
+QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state,
+                const raft::trace::TraceStore* run)
 {
-    const QString words = wordsOfFaults(group, state.dataCenters);
     const ActiveFault& first = group.front();
-    if (first.repeat)
-        return QStringLiteral("%1 (%2)").arg(words, repeatText(*first.repeat));
+    if (first.repeat) {
+        std::vector<raft::trace::FaultId> repetitions(group.size());
+        std::ranges::transform(group, repetitions.begin(), &ActiveFault::id);
+        Text given = run != nullptr ? wordsOfRepetitions(*run, first.action, repetitions) : Text();
+        if (given.isEmpty()) {
+            const raft::trace::Fault fault =
+                inBothDirections(first.fault, group.back().fault).value_or(first.fault);
+            given = Text("%1 (%2)").arg(Narrator::deed(fault), repeatText(*first.repeat));
+        }
+        return Text("%1 %2").arg(Narrator::tr("you"), given);
+    }
+    const QString words = wordsOfFaults(group, state.dataCenters);
     return first.until ? QCoreApplication::translate("ui::ActiveFaults", "%1 (until %2)",
                                                      "a fault, the time at which it ends")
                              .arg(words, text::clock(*first.until))

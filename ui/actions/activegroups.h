@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/cluster/commands/command.h"
+#include "raftcore/trace/store.h"
 
 #include <QString>
 
@@ -14,8 +15,10 @@ std::vector<raft::trace::ActiveFault> wrongNow(const raft::trace::ClusterState& 
 
 // A repeating fault is listed between its rounds too, under the id of its repetition.
 std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state);
-QString wordsOf(const FaultGroup& group,
-                const raft::trace::ClusterState& state); // with its end or its rhythm
+// A fault that acts once is told as it is: "S1 is down". One that repeats is told as it was given, because only that
+// stays true between its rounds: "you kill the leader (for 2 s every 5 s)". Without the run, its latest round stands in.
+QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state,
+                const raft::trace::TraceStore* run = nullptr);
 std::vector<raft::cluster::Command> commandsToHeal(const FaultGroup& group);
 
 } // namespace ui::faults

@@ -101,7 +101,7 @@ void ActiveFaults::refresh()
     decltype(m_shownFaults) now;
     now.reserve(listed.size());
     for (const FaultGroup& group : listed) {
-        now.emplace_back(group.size(), faults::wordsOf(group, m_session.state()));
+        now.emplace_back(group.size(), faults::wordsOf(group, m_session.state(), m_session.trace().get()));
         std::ranges::transform(group, now.back().first.begin(), &raft::trace::ActiveFault::id);
     }
     m_none->setText(noFaultsText(m_session));

@@ -59,11 +59,7 @@ public:
             return known;
         return Text(toString(PacketId{value<std::uint64_t>("packet"), static_cast<std::uint8_t>(value<std::uint64_t>("copies"))}));
     }
-    std::optional<trace::Fault> healed() const
-    {
-        const auto began = m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt;
-        return began ? std::optional(began->fault) : std::nullopt;
-    }
+    std::optional<trace::FaultBegan> healed() const { return m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt; }
     trace::DataCenters dataCenters() const
     {
         trace::JsonIn in;
@@ -106,8 +102,10 @@ Text injecting(const Given& x)
 
 Text healing(const Given& x)
 {
-    const auto fault = x.healed();
-    return fault ? Narrator::mending(*fault) : Narrator::tr("heal fault number %1").arg(x.number("id"));
+    const auto began = x.healed();
+    if (began && began->repeat && began->repeat->id == x.value<trace::FaultId>("id")) // Its latest round may be over.
+        return Narrator::tr("stop a repeating fault (%1)", "you …; for 2 s every 5 s").arg(repeatText(*began->repeat));
+    return began ? Narrator::mending(began->fault) : Narrator::tr("heal fault number %1").arg(x.number("id"));
 }
 
 Text appending(const Given& x)

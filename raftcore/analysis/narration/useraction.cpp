@@ -18,10 +18,12 @@ namespace {
 
 struct RecordedCommand {
     std::uint64_t event = 0;
+    raft::Time at{};
     std::string json;
     std::uint64_t action = 0;
     std::size_t healedFaults = 0;
     std::set<raft::NodeId> struckNodes{};
+    raft::trace::FaultId repetition = 0; // that it begins
 
     template <class T>
     T field(std::string_view name, T usual = {}) const
@@ -82,6 +84,15 @@ Text wordsForEachNode(std::span<const RecordedCommand> commands)
     return deedOf(pattern).arg(text::nodesInShort(nodes));
 }
 
+bool stopsRepetition(const RecordedCommand& given, const raft::trace::TraceStore& run)
+{
+    if (given.field<std::string>("do") != "heal")
+        return false;
+    const auto id = given.field<raft::trace::FaultId>("id");
+    const auto latest = faultsOf(run)(id, given.event);
+    return latest && latest->id != id;
+}
+
 Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace::TraceStore& run)
 {
     const RecordedCommand& first = commands.front();
@@ -96,7 +107,10 @@ Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace:
         return words;
     if (Text words = commands.size() > 1 ? wordsForEachNode(commands) : Text(); !words.isEmpty())
         return words;
-    constexpr std::size_t maxListed = 3; // More would not fit under the picture or in a menu.
+    if (std::ranges::all_of(commands,
+                            [&run](const RecordedCommand& given) { return stopsRepetition(given, run); }))
+        return deedOf(first.json, &run, first.event); // A flapping link has one for each direction.
+    constexpr std::size_t maxListed = 3;              // More would not fit under the picture or in a menu.
     const std::size_t listed = commands.size() <= maxListed ? commands.size() : 1;
     Text words = deedOf(first.json, &run, first.event);
     for (std::size_t i = 1; i < listed; ++i) {
@@ -110,15 +124,13 @@ Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace:
               .arg(words);
 }
 
-} // namespace
-
-std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::uint64_t n)
+std::vector<RecordedCommand> commandsOfActionAt(const raft::trace::TraceStore& run, std::uint64_t n)
 {
     // An action on every link of 50 nodes has about 5,000 events. An instant that loads long logs has far more.
     constexpr std::uint64_t reach = 16'384;
     raft::trace::Event asked;
     if (!run.read(n, asked))
-        return std::nullopt;
+        return {};
     std::vector<RecordedCommand> commands;
     run.forEach(std::max(run.firstAtOrAfter(asked.t), n - std::min(n, reach)),
                 std::min(run.size(), n + reach), [&](const raft::trace::Event& event) {
@@ -130,10 +142,12 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
                     if (const auto node = began != nullptr ? targetOf(began->fault) : std::nullopt;
                         node && !commands.empty())
                         commands.back().struckNodes.insert(*node);
+                    if (began != nullptr && began->repeat && began->repeat->round == 1 && !commands.empty())
+                        commands.back().repetition = began->repeat->id;
                     const auto* given = std::get_if<raft::trace::CommandGiven>(&event.body);
                     if (given == nullptr)
                         return true;
-                    RecordedCommand next{event.n, given->command};
+                    RecordedCommand next{event.n, event.t, given->command};
                     next.action = next.field<std::uint64_t>("action");
                     if (commands.empty() || next.action == 0 || next.action != commands.back().action) {
                         if (event.n > n)
@@ -143,16 +157,35 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
                     commands.push_back(std::move(next));
                     return true;
                 });
+    return commands;
+}
+
+} // namespace
+
+std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::uint64_t n)
+{
+    const std::vector<RecordedCommand> commands = commandsOfActionAt(run, n);
     if (commands.empty())
         return std::nullopt;
     const RecordedCommand& first = commands.front();
     return UserAction{first.event,
                       commands.back().event,
-                      asked.t,
+                      first.at,
                       wordsOfAction(commands, run),
                       commands.size() > 1 || first.healedFaults > 1 || first.struckNodes.size() > 1
+                          || first.repetition != 0 || stopsRepetition(first, run)
                           || !first.field<std::string>("ruleSet").empty(),
                       first.field<std::string>("ruleSet")};
+}
+
+Text wordsOfRepetitions(const raft::trace::TraceStore& run, std::uint64_t command,
+                        std::span<const raft::trace::FaultId> repetitions)
+{
+    std::vector<RecordedCommand> commands = commandsOfActionAt(run, command);
+    std::erase_if(commands, [repetitions](const RecordedCommand& given) {
+        return std::ranges::count(repetitions, given.repetition) == 0;
+    });
+    return commands.empty() ? Text() : wordsOfAction(commands, run);
 }
 
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run)

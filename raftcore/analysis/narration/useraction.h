@@ -17,6 +17,9 @@ struct UserAction {
 
 // The action of the last command up to event n, if that command is of the same instant.
 std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::uint64_t n);
+// The words of that action, for only those of its commands that began these repetitions. Empty if none did.
+Text wordsOfRepetitions(const raft::trace::TraceStore& run, std::uint64_t command,
+                        std::span<const raft::trace::FaultId> repetitions);
 // If the event is only one effect of a compound action, the first command of that action. Otherwise 0.
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/cluster/lab/lab.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
@@ -219,12 +220,48 @@ private Q_SLOTS:
             ui::ActiveFaults panel(stage.session, stage.themes);
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
             QList<QPushButton*> chips = panel.findChildren<QPushButton*>();
-            chips.removeIf([](const QPushButton* each) { return !each->accessibleName().contains(QStringLiteral("S2 is paused")); });
+            chips.removeIf([](const QPushButton* each) { return !each->accessibleName().contains(QStringLiteral("pause S2")); });
             QCOMPARE(chips.size(), 1);
-            QCOMPARE(chips[0]->accessibleName(), QStringLiteral("Heal: S2 is paused (for 200 ms every 1 s)"));
+            QCOMPARE(chips[0]->accessibleName(), QStringLiteral("Heal: you pause S2 (for 200 ms every 1 s)"));
             chips[0]->click();
             QVERIFY(stage.fake->last<command::Heal>());
             QCOMPARE(stage.fake->last<command::Heal>()->id, FaultId(90));
+        }
+    }
+
+    void aRepeatingFaultKeepsItsWordsAndOnlyANodeThatIsDownIsCalledDown()
+    {
+        using namespace std::chrono_literals;
+        for (const Duration lasts : {Duration(400ms), Duration()}) {
+            raft::cluster::LabOptions options;
+            options.nodes = 7;
+            options.schedule = {{1s, command::Inflict{fault::Down{NodeId("leader")}, lasts, 1s}, {}}};
+            raft::cluster::Lab lab(options);
+            lab.runUntil(3900ms);
+            ClusterState state(lab.trace()->header());
+            std::set<NodeId> victims;
+            QStringList called;
+            lab.trace()->forEach(1, lab.trace()->size(), [&](const Event& event) {
+                if (event.t > state.t && state.t >= 1s) { // The previous instant is complete.
+                    QStringList chips, expected{lasts > Duration() ? "you kill the leader (for 400 ms every 1 s)" : "you kill the leader (every 1 s)"};
+                    for (const ui::FaultGroup& group : activeGroups(state))
+                        chips << wordsOf(group, state, lab.trace().get());
+                    for (const NodeState& node : state.nodes) {
+                        if (!node.up)
+                            victims.insert(node.id);
+                        if (!node.up && lasts == Duration())
+                            expected << QString::fromStdString(node.id.toString() + " is down");
+                    }
+                    chips.sort();
+                    expected.sort();
+                    if (chips != expected)
+                        called << chips.join(u'|');
+                }
+                state.apply(event);
+                return called.isEmpty();
+            });
+            QCOMPARE(called, QStringList());
+            QVERIFY(victims.size() > 1);
         }
     }
 

@@ -109,13 +109,13 @@ private Q_SLOTS:
             {"partition east north", "partition the cluster: east, north | S3, S4",
              "US-west-2 cut off from the rest"},
             {"flap s1 s5", "cut the link between S1 and S5 (for 500 ms every 1 s)",
-             "S1 ↔ S5 cut (for 500 ms every 1 s)"},
+             "you cut the link between S1 and S5 (for 500 ms every 1 s)"},
             {"fsync all 8s", "slow the disk of S1, S2, S3, S4, S5 to 8 s per write",
              "the disk of S1 takes 8 s per write, and the same goes for S2, S3, S4, S5"},
             {"isolate leader for 1s every 5s", "cut the leader off from the rest (for 1 s every 5 s)",
-             "S3 cut off from the rest (for 1 s every 5 s)"},
+             "you cut the leader off from the rest (for 1 s every 5 s)"},
             {"kill leader for 1s every 5s", "kill the leader (for 1 s every 5 s)",
-             "S3 is down (for 1 s every 5 s)"}};
+             "you kill the leader (for 1 s every 5 s)"}};
         for (const auto& [query, sentence, chip] : cases) {
             QCOMPARE(enter(query), sentence);
             QCOMPARE(chips().size(), 1);
