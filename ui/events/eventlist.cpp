@@ -2,6 +2,7 @@
 #include "ui/events/eventlist.h"
 
 #include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/outagewords.h"
 #include "ui/session/outagetravel.h"
@@ -28,6 +29,25 @@ constexpr qsizetype mostStories = 2'000;
 constexpr double narrow = 290; // at scale 1: then the sentence needs the room of the time, which the tool tip tells
 constexpr int mostLines = 2;   // of a sentence, so that ten fit into a low window; the selected one is whole
 
+bool beginsAction(const raft::trace::Event& event)
+{
+    using namespace raft::trace;
+    return raft::index::EventClass{event.body.index()}.is<CommandGiven, FaultBegan, FaultHealed>();
+}
+
+// The nodes that asked for pre-votes for a term, up to a time.
+std::vector<raft::NodeId> preCandidatesFor(const raft::index::Timeline& timeline, raft::Term term, raft::Time until)
+{
+    std::vector<raft::NodeId> nodes;
+    for (const raft::index::NodeLife& node : timeline.nodes()) {
+        if (std::ranges::any_of(node.spans, [&](const raft::index::Span& span) {
+                return span.standing == raft::index::Standing::PreCandidate && span.term.next() == term && span.from <= until;
+            }))
+            nodes.push_back(node.id);
+    }
+    return nodes;
+}
+
 } // namespace
 
 EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
@@ -50,7 +70,7 @@ EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_session, &Session::refreshed, this, &EventList::refresh);
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, repaint);
-    connect(&m_session, &Session::selectionChanged, this, &EventList::updateRows); // An election opens.
+    connect(&m_session, &Session::selectionChanged, this, &EventList::updateRows); // A row opens.
     connect(&m_session, &Session::hoverChanged, this, repaint);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_within = 0; });
     m_poll.setSingleShot(true);
@@ -136,10 +156,10 @@ std::uint64_t EventList::eventOfRow(std::size_t row) const
 const EventList::Told& EventList::told(std::uint64_t n) const
 {
     const auto found = m_stories.constFind(n);
-    const std::size_t repeats = m_index.repeatsOf(n, m_session.state().n);
+    const std::size_t folded = m_index.foldedInto(n, m_session.state().n).size();
     const bool isSelected = m_session.selected() == Subject(EventRef{n});
     const std::uint64_t toldAt = m_index.electionOf(n) || m_index.outageOf(n) ? m_session.state().n + m_index.run().size() : 0;
-    if (found != m_stories.constEnd() && found->toldAt == toldAt && found->repeats == repeats && found->isSelected == isSelected)
+    if (found != m_stories.constEnd() && found->toldAt == toldAt && found->folded == folded && found->isSelected == isSelected)
         return *found;
     if (m_stories.size() > mostStories)
         m_stories.clear();
@@ -147,15 +167,17 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     m_index.event(n, event);
     const Theme& theme = m_themes.theme();
     Story story = m_index.narrator().tell(event);
-    if (repeats > 0)
-        story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence).toStdString();
+    if (folded > 0 && !beginsAction(event))
+        story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{folded + 1}), story.sentence).toStdString();
     QString source;
     if (const auto& files = m_session.header().sources; event.source.line != 0 && event.source.file < files.size()) {
         const std::string& path = files[event.source.file];
         source = QStringLiteral("%1:%2").arg(text::plain(path.substr(path.rfind('/') + 1), 60), QString::number(event.source.line));
     }
-    Told words{event, story, {}, repeats, source, isSelected};
+    Told words{event, story, {}, folded, source, isSelected};
     words.toldAt = toldAt;
+    if (beginsAction(event) && m_index.shows(n))
+        tellAction(words);
     sumUp(words);
     const double room = std::max(theme.scaled(40), viewport()->width() - theme.scaled(4) - columnsFor(words.story.subject).sentence);
     const auto add = [&](const QString& sentence, bool isWhole) {
@@ -170,6 +192,59 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     return *m_stories.insert(n, std::move(words));
 }
 
+// The row of faults that repeat or end by themselves tells all of them. If that brings one node back, it says so.
+void EventList::tellTimedFaults(Told& words) const
+{
+    using namespace raft::trace;
+    const auto folded = m_index.foldedInto(words.event.n, m_session.state().n);
+    const bool begins = std::holds_alternative<FaultBegan>(words.event.body);
+    FaultGroup faults;
+    for (const raft::index::FaultSpan& span : m_index.run().timeline().faults()) {
+        if (const std::uint64_t n = begins ? span.began : span.healed; n == words.event.n || std::ranges::binary_search(folded, n))
+            faults.push_back({span.id, span.fault});
+    }
+    if (faults.size() > 1) {
+        const Text form = begins ? Narrator::tr("repeats: %1", "a fault …; what it is") : Narrator::tr("ends: %1", "a fault …; what it was");
+        words.story.sentence = form.arg(wordsOfFaults(faults, m_session.state().dataCenters));
+        return;
+    }
+    const auto back = std::ranges::find_if(folded, [this](std::uint32_t n) { return m_index.run().events().classOf(n).is<Started, Resumed>(); });
+    if (Event event; back != folded.end() && m_index.event(*back, event))
+        words.story = m_index.narrator().tell(event);
+}
+
+void EventList::tellAction(Told& words) const
+{
+    using namespace raft::trace;
+    constexpr qsizetype maxEffects = 200; // An action on every link has thousands.
+    const auto folded = m_index.foldedInto(words.event.n, m_session.state().n);
+    if (!std::holds_alternative<CommandGiven>(words.event.body) && !folded.empty())
+        tellTimedFaults(words);
+    words.story.weight = Weight::Headline;
+    const Narrator narrator = m_index.narrator();
+    Event effect;
+    for (const std::uint32_t n : folded) {
+        if (!m_index.event(n, effect) || std::holds_alternative<CommandGiven>(effect.body))
+            continue;
+        // A repetition belongs to the action, and not to the node that one of its rounds has struck.
+        if (auto* began = std::get_if<FaultBegan>(&effect.body); began && began->repeat && began->repeat->round == 1)
+            began->repeat.reset();
+        const auto* healed = std::get_if<FaultHealed>(&effect.body);
+        const raft::index::FaultSpan* span = healed ? m_index.run().timeline().fault(healed->id, n) : nullptr;
+        const Text line = span && span->id != healed->id ? Text(tr("no more rounds follow").toStdString()) : narrator.tell(effect).line();
+        if (line == words.story.line())
+            continue;
+        words.opens = true;
+        if (!words.isSelected)
+            return;
+        if (words.more.size() == maxEffects) {
+            words.more << QStringLiteral("…");
+            return;
+        }
+        words.more << line;
+    }
+}
+
 void EventList::sumUp(Told& words) const
 {
     const std::uint64_t n = words.event.n;
@@ -181,8 +256,12 @@ void EventList::sumUp(Told& words) const
         words.story.weight = Weight::Headline;
         words.story.sentence = electionWords(timeline.leadership(), *election);
         const std::size_t count = election->terms.size();
-        for (std::size_t i = 0; words.isSelected && i < std::min(count, maxTerms); ++i)
-            words.more << ballotWords(timeline.leadership(), election->terms[count - 1 - i], m_session.state().n, i > 0);
+        for (std::size_t i = 0; words.isSelected && i < std::min(count, maxTerms); ++i) {
+            const raft::Term term = election->terms[count - 1 - i];
+            words.more << ballotWords(timeline.leadership(), term, m_session.state().n, i > 0);
+            if (const auto asking = preCandidatesFor(timeline, term, words.event.t); !asking.empty())
+                words.more << tr("Before term %1, %2 asked for pre-votes").arg(text::of(term), text::nodesInShort(asking));
+        }
         if (words.isSelected && count > maxTerms)
             words.more << tr("and %Ln earlier terms", nullptr, static_cast<int>(count - maxTerms));
     }
@@ -309,6 +388,8 @@ void EventList::drawRow(QPainter& painter, std::size_t row, const QRectF& area) 
     QColor dot = theme.color(ColorRole::Fault);
     if (alarm)
         dot = theme.color(ColorRole::Alarm);
+    else if (beginsAction(event) && static_cast<Category>(m_index.run().events().classOf(n).label.category) != Category::Faults)
+        dot = theme.color(ColorRole::Accent);
     else if (story.category != Category::Faults && !event.node.isEmpty())
         dot = theme.termColor(m_index.termOf(n).value()); // of then, not of the playhead
     painter.setPen(Qt::NoPen);
@@ -378,7 +459,7 @@ void EventList::mousePressEvent(QMouseEvent* event)
     const bool followsLink = event->button() == Qt::LeftButton && isOverLink(event->position());
     m_session.select(EventRef{n});
     if (told(n).opens)
-        selectRow(static_cast<std::ptrdiff_t>(*row)); // so that its terms come into view
+        selectRow(static_cast<std::ptrdiff_t>(*row)); // so that all of it comes into view
     if (followsLink)
         Q_EMIT sourceRequested(told(n).event.source);
 }
@@ -392,9 +473,16 @@ void EventList::mouseDoubleClickEvent(QMouseEvent* event)
 void EventList::goTo(std::uint64_t n)
 {
     if (const raft::index::Outage* outage = m_index.outageOf(n); outage != nullptr && told(n).story.sentence.isEmpty())
-        goToOutage(m_session, *outage);
-    else
-        m_session.seekEvent(n);
+        return goToOutage(m_session, *outage);
+    // At its command, an action has not done anything yet.
+    const raft::index::EventTable& events = m_index.run().events();
+    std::uint64_t last = n;
+    for (const std::uint32_t effect : m_index.foldedInto(n, events.size())) {
+        if (events.timeOf(effect) != events.timeOf(n))
+            break;
+        last = effect;
+    }
+    m_session.seekEvent(last);
 }
 
 void EventList::mouseMoveEvent(QMouseEvent* event)
@@ -441,7 +529,7 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     });
     if (m_index.filter().canFold()) {
         menu->addSeparator();
-        menu->addAction(m_index.filter().folds ? tr("Unfold repeats and elections") : tr("Fold repeats and elections"), this, [this] {
+        menu->addAction(m_index.filter().folds ? tr("Unfold all rows") : tr("Fold rows"), this, [this] {
             events::Filter filter = m_index.filter();
             filter.folds = !filter.folds;
             setFilter(filter);
@@ -520,10 +608,10 @@ bool EventList::viewportEvent(QEvent* event)
             const Told& words = told(eventOfRow(*row));
             QStringList tip{tr("%1 · %2", "who, when").arg(words.story.subject, text::clock(words.event.t)), words.story.sentence,
                             text::fullCitation(words.story.citation)};
-            if (words.repeats > 0)
+            if (words.folded > 0 && !beginsAction(words.event))
                 tip << tr("Similar events are folded into this row. Right-click to unfold them.");
             if (words.opens && !words.isSelected)
-                tip << tr("Click to see who voted for whom.");
+                tip << (beginsAction(words.event) ? tr("Click to see its effects.") : tr("Click to see who voted for whom."));
             tip.removeAll(QString());
             QToolTip::showText(help->globalPos(), tip.join(QLatin1Char('\n')), this);
         } else {

@@ -78,13 +78,13 @@ private:
         raft::trace::Event event;
         Story story;
         QStringList lines; // the sentence, broken for the room behind the subject
-        std::size_t repeats = 0; // folded into this row, up to the playhead
+        std::size_t folded = 0;  // events in this row, up to the playhead
         QString source;          // "lab.log:120", a link below the sentence; empty if it has none
         bool isSelected = false;
-        QStringList more{};        // the votes of an open election, or the details of an outage
+        QStringList more{};        // what an open row shows: votes, effects, or the details of an outage
         QString outage{};          // that it begins or ends
         qsizetype outageLines = 0; // the first of `lines`, which tell of an outage
-        bool opens = false;        // It is an election, which opens when it is selected.
+        bool opens = false;        // It is an election or an action, which opens when it is selected.
         std::uint64_t toldAt = 0;  // changes with the playhead and the run, if its words depend on those
     };
     struct Columns { // from the left of a row, in pixels
@@ -111,6 +111,8 @@ private:
     Subject hoverOf(std::size_t row) const; // what it tells of: its packet where it has one, else itself
     void drawRow(QPainter& painter, std::size_t row, const QRectF& area) const;
     const Told& told(std::uint64_t n) const;
+    void tellTimedFaults(Told& words) const;
+    void tellAction(Told& words) const;
     void sumUp(Told& words) const;
     bool scrollWithinRow(double by);
     void goTo(std::uint64_t n);

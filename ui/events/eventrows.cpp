@@ -114,7 +114,14 @@ void EventRows::update(const raft::index::RunIndex& run)
 // The events of another program's election stay apart, because each leads to its line in a log.
 bool EventRows::foldsElections() const
 {
-    return m_filter.folds && m_filter.canFold() && !m_filter.node && m_run.knows(Known::Reasons);
+    return folds() && m_run.knows(Known::Reasons);
+}
+
+// A run without commands shows only what its nodes did, so none of that is routine. Heartbeats have their own switch.
+bool EventRows::isRoutine(const raft::index::EventClass& event) const
+{
+    return m_run.knows(Known::Inputs) && static_cast<Category>(event.label.category) != Category::Heartbeats
+        && (static_cast<Weight>(event.label.weight) == Weight::Normal || event.is<Started>());
 }
 
 void EventRows::sumUp()
@@ -126,8 +133,6 @@ void EventRows::sumUp()
     m_elections.clear();
     m_outages.clear();
     m_added.clear();
-    if (m_filter.node)
-        return;
     if (m_filter.has(Category::Elections) && !m_filter.outagesOnly
         && (foldsElections() || !m_filter.text.isEmpty())) {
         for (ElectionRun& election : electionsUpTo(timeline.leadership(), m_playhead)) {
@@ -169,28 +174,20 @@ const raft::index::Outage* EventRows::outageOf(std::uint64_t n) const
 
 void EventRows::select()
 {
-    const auto row = m_filter.node ? m_run.timeline().find(*m_filter.node) : std::nullopt;
+    const bool hidesRoutine = folds() && !m_filter.routine;
     m_passing = raft::index::EventSet(m_run.events(), [&](const raft::index::EventClass& each) {
-        return !m_filter.outagesOnly && m_filter.has(static_cast<Category>(each.label.category))
-            && (!m_filter.node || row == each.row)
-            && (m_filter.details || static_cast<Weight>(each.label.weight) != Weight::Detail)
-            && (m_filter.packets || !each.is<PacketSent, PacketDelivered, PacketDuplicated>())
-            && (!each.label.isOfStream || m_filter.streams || m_isStepping || !m_filter.text.isEmpty())
-            && !(each.label.isOfElection && foldsElections())
-            && !(each.label.isRepeat && m_filter.folds && m_filter.canFold());
+        const bool isDetail =
+            static_cast<Weight>(each.label.weight) == Weight::Detail && !each.is<CommandGiven>();
+        if (m_filter.outagesOnly || !m_filter.has(static_cast<Category>(each.label.category))
+            || (isDetail && !m_filter.details)
+            || (each.is<PacketSent, PacketDelivered, PacketDuplicated>() && !m_filter.packets))
+            return false;
+        if ((each.label.isOfElection && foldsElections()) || (each.label.isRepeat && folds()))
+            return false;
+        if (each.label.isOfStream && !m_filter.streams && !m_isStepping && m_filter.text.isEmpty())
+            return false;
+        return !hidesRoutine || !isRoutine(each);
     });
-    // Moving a slider heals one fault and injects the next in the same instant. Only the second gets a row.
-    m_hidden.clear();
-    const auto& faults = m_run.timeline().faults();
-    for (const raft::index::FaultSpan& old : faults) {
-        const auto next = std::partition_point(faults.begin(), faults.end(),
-                                               [&](const auto& span) { return span.began <= old.healed; });
-        if (next != faults.end() && next->began == old.healed + 1 && next->from == old.to
-            && isSamePlace(next->fault, old.fault) && next->began <= m_run.events().size()
-            && m_passing.contains(old.healed))
-            m_hidden.push_back(static_cast<std::uint32_t>(old.healed));
-    }
-    std::sort(m_hidden.begin(), m_hidden.end());
 }
 
 // Searches the next part of the run, so that the first matches appear early.
@@ -225,13 +222,13 @@ void EventRows::search()
 
 bool EventRows::shows(std::uint64_t n) const
 {
-    return m_filter.text.isEmpty() ? m_passing.contains(n) && !std::ranges::binary_search(m_hidden, n)
-                                   : std::ranges::binary_search(m_found, n);
+    return m_filter.text.isEmpty() ? m_passing.contains(n) : std::ranges::binary_search(m_found, n);
 }
 
 std::size_t EventRows::countUpTo(std::uint64_t n) const
 {
-    return countEventsUpTo(n) + countUpToIn(m_added, n);
+    return (m_filter.text.isEmpty() ? m_passing.countUpTo(n) : countUpToIn(m_found, n))
+        + countUpToIn(m_added, n);
 }
 
 std::uint64_t EventRows::at(std::size_t position) const
@@ -240,33 +237,18 @@ std::uint64_t EventRows::at(std::size_t position) const
         std::ranges::partition_point(m_added, [&](std::uint32_t n) { return countUpTo(n) <= position; });
     if (next != m_added.end() && countUpTo(*next) == position + 1)
         return *next;
-    return eventAt(position - static_cast<std::size_t>(next - m_added.begin()));
+    position -= static_cast<std::size_t>(next - m_added.begin());
+    if (m_filter.text.isEmpty())
+        return m_passing.at(position);
+    return position < m_found.size() ? m_found[position] : 0;
 }
 
-std::size_t EventRows::countEventsUpTo(std::uint64_t n) const
-{
-    return m_filter.text.isEmpty() ? m_passing.countUpTo(n) - countUpToIn(m_hidden, n)
-                                   : countUpToIn(m_found, n);
-}
-
-std::uint64_t EventRows::eventAt(std::size_t position) const
-{
-    if (!m_filter.text.isEmpty())
-        return position < m_found.size() ? m_found[position] : 0;
-    for (std::size_t skipped = 0;;) {
-        const std::uint64_t n = m_passing.at(position + skipped);
-        const std::size_t hidden = countUpToIn(m_hidden, n);
-        if (hidden <= skipped)
-            return n;
-        skipped = hidden;
-    }
-}
-
-std::size_t EventRows::repeatsOf(std::uint64_t first, std::uint64_t n) const
+std::span<const std::uint32_t> EventRows::foldedInto(std::uint64_t first, std::uint64_t n) const
 {
     const auto found = m_folded.find(first);
-    return found != m_folded.end() && m_filter.folds && m_filter.canFold() ? countUpToIn(found->second, n)
-                                                                           : 0;
+    if (found == m_folded.end() || !folds())
+        return {};
+    return std::span(found->second).first(countUpToIn(found->second, n));
 }
 
 raft::Term EventRows::termOf(std::uint64_t n) const

@@ -15,8 +15,9 @@ struct Filter {
     bool packets = false;         // also what merely leaves and arrives
     bool details = false;         // also what is of little weight: timers set, writes begun, progress noted
     QString text;                 // in the subject or the sentence; case does not matter
-    std::optional<raft::NodeId> node;
-    bool folds = true;        // repeats share a row, and so do the events of an election, where canFold()
+    bool folds = true;            // repeats, an action and an election each have one row, where canFold()
+    bool routine =
+        false; // also starting up, messages that are lost or ignored, and each node's copy of an entry
     bool streams = false;     // also the routine of streams of writes; a search always includes it
     bool outagesOnly = false; // those of the whole run, wherever the playhead is
     friend bool operator==(const Filter&, const Filter&) = default;
@@ -45,8 +46,8 @@ public:
 
     std::size_t countUpTo(std::uint64_t n) const;
     std::uint64_t at(std::size_t position) const;
-    // How many events up to event n are folded into the row of event `first`, not counting that one.
-    std::size_t repeatsOf(std::uint64_t first, std::uint64_t n) const;
+    // The events up to event n that are folded into the row of event `first`: its repeats, or its action's effects.
+    std::span<const std::uint32_t> foldedInto(std::uint64_t first, std::uint64_t n) const;
     bool event(std::uint64_t n, raft::trace::Event& out) const { return m_store && m_store->read(n, out); }
     Narrator narrator() const { return narratorFor(*m_store, m_run); }
     raft::Term termOf(std::uint64_t n) const; // of the event's node, right after it
@@ -62,16 +63,15 @@ private:
     void select();
     void search();
     void sumUp();
+    bool folds() const { return m_filter.folds && m_filter.canFold(); }
     bool foldsElections() const;
-    std::size_t countEventsUpTo(std::uint64_t n) const;
-    std::uint64_t eventAt(std::size_t position) const;
+    bool isRoutine(const raft::index::EventClass& event) const;
 
     std::shared_ptr<const raft::trace::TraceStore> m_store;
     raft::index::RunIndex m_run; // does not change while a search runs
     Filter m_filter = Filter::standard();
     raft::index::EventSet m_passing{m_run.events(), {}};
-    Numbers m_hidden;                                    // of those
-    std::unordered_map<std::uint64_t, Numbers> m_folded; // by the event that they repeat
+    std::unordered_map<std::uint64_t, Numbers> m_folded; // by the event of their row
     Numbers m_found, m_finding;                          // the second belongs to the running search
     std::uint64_t m_searched = 0;
     std::uint64_t m_finishedAt = 0; // the last event of a finished search that update() has not taken, or 0

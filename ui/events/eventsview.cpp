@@ -72,6 +72,7 @@ void EventsView::fillMenu()
                 filter.set(Category::Snapshots, on);
         });
     }
+    add(tr("Routine"), now.routine, [](events::Filter& filter, bool on) { filter.routine = on; });
     add(tr("Stream of writes"), now.streams, [](events::Filter& filter, bool on) { filter.streams = on; });
     add(tr("Packets"), now.packets, [](events::Filter& filter, bool on) { filter.packets = on; });
     add(tr("Details"), now.details, [](events::Filter& filter, bool on) {

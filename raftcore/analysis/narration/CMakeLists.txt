@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_narration
   ENGINE
-    citationtext.cpp changedlines.cpp commandtext.cpp datacenterwords.cpp decision.cpp decisionchecks.cpp electionwords.cpp faultgroups.cpp faulttext.cpp
+    actioneffects.cpp citationtext.cpp changedlines.cpp commandtext.cpp datacenterwords.cpp decision.cpp decisionchecks.cpp electionwords.cpp faultgroups.cpp faulttext.cpp
     keymoments.cpp labels.cpp lognews.cpp logstrip.cpp lostwrites.cpp messagetext.cpp
     narrator.cpp pagereader.cpp quiz.cpp reasons.cpp rejectiontext.cpp repeats.cpp replication.cpp rules.cpp scene.cpp settings.cpp sides.cpp stepquestion.cpp steps.cpp stepstory.cpp
     streamnarrator.cpp teller.cpp tellercluster.cpp tellerwitness.cpp text.cpp timing.cpp probetext.cpp useraction.cpp violationtext.cpp way.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/labels.h"
 
+#include "raftcore/analysis/narration/actioneffects.h"
 #include "raftcore/analysis/narration/pagereader.h"
 #include "raftcore/analysis/narration/repeats.h"
 #include "raftcore/cluster/commands/commandcodec.h"
@@ -175,19 +176,51 @@ private:
     std::set<raft::Index> m_others;        // the other entries since a stream began
 };
 
-// A leader's step down is news of its own. So is a pre-vote beside a working leader, which leads to no election.
-bool isPartOfElection(const Event& event, const raft::index::Timeline& timeline)
-{
-    const bool lacksLeader = !timeline.committers().back().leader;
-    if (const auto* role = std::get_if<raft::RoleChanged>(&event.body)) {
+// Recognizes the events that the row of an election sums up, from the pre-votes to the commit of the winner's no-op.
+class ElectionParts {
+public:
+    bool includes(const Event& event, Category category, const raft::index::Timeline& timeline)
+    {
+        if (const auto* appended = std::get_if<raft::EntryAppended>(&event.body);
+            appended && appended->entry->type == raft::EntryType::NoOp)
+            m_newestNoOp = std::max(m_newestNoOp, std::pair(appended->entry->term, appended->index));
+        if (const auto* commit = std::get_if<raft::CommitAdvanced>(&event.body))
+            return commit->from < m_newestNoOp.second && m_newestNoOp.second <= commit->to;
+        const auto* role = std::get_if<raft::RoleChanged>(&event.body);
+        if (role == nullptr) {
+            return category == Category::Elections
+                && raft::index::EventClass{event.body.index()}
+                       .is<raft::VoteDecided, raft::TermChanged, TimerFired, PacketLost,
+                           raft::MessageIgnored>();
+        }
         if (role->to == Role::Candidate || role->to == Role::Leader || role->from == Role::Candidate)
             return true;
-        return lacksLeader && (role->to == Role::PreCandidate || role->from == Role::PreCandidate);
+        // A leader's step down is news of its own. So is a pre-vote against a working leader, which leads to no election.
+        const raft::index::LeaderSpan& working = timeline.committers().back();
+        const bool challengesLeader = working.leader && role->term >= working.term;
+        return !challengesLeader && (role->to == Role::PreCandidate || role->from == Role::PreCandidate);
     }
-    if (const auto* vote = std::get_if<raft::VoteDecided>(&event.body))
-        return !vote->pre || lacksLeader;
-    return raft::index::EventClass{event.body.index()}
-        .is<raft::TermChanged, TimerFired, PacketLost, raft::MessageIgnored>();
+
+private:
+    std::pair<raft::Term, raft::Index> m_newestNoOp;
+};
+
+// A command is filtered with the events that it leads to.
+Category categoryOfCommand(const CommandGiven& given)
+{
+    namespace c = raft::cluster::command;
+    const auto command = raft::cluster::commandFromTrace(given.command);
+    const auto is = [&command]<class... Kind>() {
+        return command && (std::holds_alternative<Kind>(*command) || ...);
+    };
+    if (is.operator()<c::AppendCommand, c::ReadRange, c::AppendStream, c::ReadState, c::ConfigureClient,
+                      c::RetryRequest, c::GiveUp>())
+        return Category::Clients;
+    if (is.operator()<c::AddNode, c::ChangeMembers, c::AbortChange>())
+        return Category::Members;
+    if (is.operator()<c::Transfer, c::AbortTransfer, c::ForgetLeader>())
+        return Category::Elections;
+    return is.operator()<c::TakeSnapshot>() ? Category::Snapshots : Category::Faults;
 }
 
 class Labeler {
@@ -207,8 +240,13 @@ public:
         note.label.commitsOwnEntry = m_ownEntries.areCommittedBy(event);
         note.label.isOfStream = m_stream.includes(event, static_cast<Category>(note.label.category))
             && !note.label.commitsOwnEntry;
-        note.label.isOfElection = static_cast<Category>(note.label.category) == Category::Elections
-            && isPartOfElection(event, timeline);
+        note.label.isOfElection =
+            m_elections.includes(event, static_cast<Category>(note.label.category), timeline)
+            && !note.label.commitsOwnEntry;
+        if (const std::uint64_t action = m_actions.actionOf(event, note.label, timeline)) {
+            note.label.isRepeat = true; // Like a repeat, it shares the row of an earlier event.
+            note.repeatOf = action;
+        }
         return note;
     }
 
@@ -233,8 +271,10 @@ private:
         const Weight weight = followsDisk && std::holds_alternative<FaultHealed>(event.body)
             ? Weight::Detail
             : m_narrator.weightOf(event);
-        const Category category =
-            packet ? static_cast<Category>(packet->category) : m_narrator.categoryOf(event);
+        const auto* given = std::get_if<CommandGiven>(&event.body);
+        const Category category = packet ? static_cast<Category>(packet->category)
+            : given                      ? categoryOfCommand(*given)
+                                         : m_narrator.categoryOf(event);
         note.label.weight = static_cast<std::uint8_t>(weight);
         note.label.category = static_cast<std::uint8_t>(category);
         note.label.rules = m_page.read(event).lines;
@@ -300,6 +340,8 @@ private:
     StepSplitter m_splitter;
     OwnEntries m_ownEntries;
     StreamRoutine m_stream;
+    ElectionParts m_elections;
+    ActionEffects m_actions;
     Narrator m_narrator;
     std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>
         m_uniform; // by kind

@@ -25,6 +25,9 @@ private Q_SLOTS:
         fake = std::make_shared<ui::test::FakeCluster>(run);
         fake->reading = {run->lastTime(), 1.0, true, false};
         session.open(fake, run);
+        ui::events::Filter filter = ui::events::Filter::standard();
+        filter.routine = true;
+        list.setFilter(filter);
         list.resize(440, 240);
         list.show();
         QVERIFY(QTest::qWaitForWindowExposed(&list));
@@ -87,12 +90,9 @@ private Q_SLOTS:
     {
         const auto store = std::make_shared<trace::TraceStore>(run->header());
         for (int i = 1; i <= 5; ++i)
-            store->append(Time(i * 200'000), NodeId("S1"), trace::TimerFired{Timer::Election});
+            store->append(Time(i * 200'000), NodeId("S1"), MessageIgnored{NodeId("S2"), MessageKind::EntriesAccepted, why::StaleReply{}});
         session.open(nullptr, store);
         session.seekEvent(5);
-        ui::events::Filter filter = ui::events::Filter::standard();
-        filter.node = NodeId("S1"); // Otherwise timeouts are part of an election's row.
-        list.setFilter(filter);
         QTRY_VERIFY(list.rowText(0).contains(QStringLiteral("(5×)")));
         QCOMPARE(list.rows(), std::size_t(1));
         session.seekEvent(3);

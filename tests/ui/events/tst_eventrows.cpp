@@ -144,31 +144,16 @@ private Q_SLOTS:
         lose(9'000, "S2"); // after a long silence
         EventRows index;
         index.open(store, ui::indexOf(*store));
-        QCOMPARE(shown(index), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
-        QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(49));
-        QCOMPARE(index.repeatsOf(2, 10), std::size_t(2)); // nothing beyond the playhead
         Filter filter = Filter::standard();
+        filter.routine = true;
+        index.setFilter(filter);
+        QCOMPARE(shown(index), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
+        QCOMPARE(index.foldedInto(2, store->size()).size(), std::size_t(49));
+        QCOMPARE(index.foldedInto(2, 10).size(), std::size_t(2)); // nothing beyond the playhead
         filter.folds = false;
         index.setFilter(filter);
         QCOMPARE(shown(index).size(), std::size_t(103));
-        QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(0));
-    }
-
-    void aMovedSliderIsToldOnce()
-    {
-        const auto store = std::make_shared<TraceStore>(Header{});
-        const auto loss = [](std::uint64_t percent) { return fault::Loss{{}, {}, percent * 10'000}; };
-        store->append(raft::Time(1), {}, FaultBegan{1, loss(5)});
-        store->append(raft::Time(2), {}, FaultHealed{1}); // the slider goes on
-        store->append(raft::Time(2), {}, FaultBegan{2, loss(6)});
-        store->append(raft::Time(3), {}, FaultHealed{2}); // two deeds, though time stands still
-        store->append(raft::Time(3), {}, FaultBegan{3, fault::Duplicate{{}, {}, 10'000}});
-        EventRows index;
-        index.open(store, ui::indexOf(*store));
-        QCOMPARE(shown(index), (std::vector<std::uint32_t>{1, 3, 4, 5}));
-        Event event;
-        QVERIFY(index.event(4, event));
-        QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6% packet loss on all links"));
+        QCOMPARE(index.foldedInto(2, store->size()).size(), std::size_t(0));
     }
 
 private: // NOLINT(readability-redundant-access-specifiers): it ends the slots
