@@ -77,7 +77,8 @@ void addLinkFaults(QMenu& menu, Session& session, const NodeId& one, const NodeI
     };
     for (const FaultGroup& group : faults::activeGroups(state)) {
         if (std::ranges::any_of(group, actsHere))
-            addCommands(menu, session, ClusterView::tr("Heal: %1").arg(faults::wordsOf(group, state)),
+            addCommands(menu, session,
+                        ClusterView::tr("Heal: %1").arg(faults::wordsOf(group, state, session.trace().get())),
                         faults::commandsToHeal(group));
     }
 }
