@@ -3,7 +3,7 @@
 
 #include "app/window/mainwindow.h"
 #include "tests/app/window/clippedtext.h"
-#include "tests/ui/cluster/legibility.h"
+#include "tests/app/window/labelcount.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/logs/logsview.h"
 #include "ui/spacetime/spacetimeview.h"
@@ -12,7 +12,8 @@
 #include <QLineEdit>
 #include <QPointer>
 
-// Checks the rules for the whole window: its text can be read, the picture has half of its height, and nothing moves.
+// Checks the rules for the whole window: its text can be read, the picture and the logs have six labels at most, the
+// picture has half of its height, and nothing moves.
 namespace wholewindow {
 
 inline ui::ClusterView& pictureOf(const QMainWindow& window)
@@ -98,10 +99,23 @@ inline QStringList illegibleTextIn(QWidget& window)
     return problems;
 }
 
+inline QStringList labelsIn(app::MainWindow& window)
+{
+    ui::ClusterView& picture = pictureOf(window);
+    picture.repaint();
+    const ui::picture::Picture& shown = picture.shownPicture();
+    QStringList labels = labelcount::labelsOf(shown, ui::Theme(ui::ThemeKind::Light, shown.cardScale));
+    if (auto* logs = window.findChild<ui::LogsView*>(); logs->isVisible())
+        labels += labelcount::labelsOf(*logs, window.session().state());
+    return labels;
+}
+
 inline QStringList problemsOf(app::MainWindow& window)
 {
     const auto isOn = [&window](const char* action) { return window.actions().spec(action)->checked(); };
     QStringList problems = clippedtext::findIn(window) + illegibleTextIn(window);
+    if (const QStringList labels = labelsIn(window); labels.size() > 6)
+        problems << "more than six labels: " + labels.join(" | ");
     const bool hasDiagram =
         isOn("view.workspace.analyze") || isOn("view.dock.charts") || isOn("view.dock.spacetime");
     const int height = pictureOf(window).height();

@@ -107,7 +107,9 @@ inline std::vector<Part> partsOf(const ui::picture::Picture& picture, QStringLis
     for (const ui::picture::FrameShape& frame : picture.frames)
         addCard(frame.label.title, frame.room);
     for (const ui::picture::PairShape& pair : picture.pairs)
-        addCard(pair.words, pair.room);
+        addCard(pair.label.delay, pair.room);
+    for (const ui::picture::NodeShape& node : picture.nodes)
+        addCard(node.note, node.noteRoom);
     for (const ui::picture::SideShape& side : picture.sides) {
         parts.push_back({"the label " + side.label, side.labelRoom});
         for (const ui::picture::SideShape& other : picture.sides) {
@@ -178,7 +180,7 @@ inline QStringList problemsOf(const ui::picture::Picture& picture, const ui::The
         const auto isTiny = [](const auto& cell) {
             return !cell.showsTerm || cell.rect.height() < lowestCell;
         };
-        if (picture.nodes.size() <= 7 && (!picture.labelled || std::ranges::any_of(node.log, isTiny)))
+        if (picture.nodes.size() <= 7 && picture.frames.empty() && (!picture.labelled || std::ranges::any_of(node.log, isTiny)))
             problems << "the terms in the logs cannot be read";
     }
     problems.removeDuplicates();

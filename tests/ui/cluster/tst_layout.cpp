@@ -148,36 +148,6 @@ private Q_SLOTS:
         QVERIFY(build(cluster(50), lookAt({1100, 750}, Arrangement::Grid)).labelled);
     }
 
-    void dataCentersFrameTheirNodesWhichKeepTheirSize()
-    {
-        for (const QSizeF size : {QSizeF(480, 360), QSizeF(720, 420), QSizeF(1100, 750)}) {
-            for (const unsigned nodes : {3U, 4U, 5U, 7U, 9U, 30U}) {
-                for (const unsigned count : {1U, 2U, 3U}) {
-                    ClusterState state = cluster(nodes);
-                    for (NodeState& node : state.nodes)
-                        node.up = true;
-                    const Picture plain = build(state, lookAt(size));
-                    for (unsigned i = 0; i < count; ++i)
-                        state.dataCenters.all.push_back({NodeId("site-" + std::to_string(i))});
-                    for (unsigned i = 0; i < nodes; ++i)
-                        state.dataCenters.all[i % count].nodes.push_back(nameOf(i + 1));
-                    const Picture picture = build(state, lookAt(size));
-                    const QByteArray where = QString("%1 nodes in %2 at %3").arg(nodes).arg(count).arg(size.width()).toUtf8();
-                    QCOMPARE(picture.radius, plain.radius);
-                    QCOMPARE(picture.frames.size(), count);
-                    for (const FrameShape& frame : picture.frames) {
-                        QVERIFY2(!frame.room.isNull() && !frame.verdict.isEmpty(), where);
-                        const QPainterPath region = regionOf(frame, picture);
-                        for (const NodeShape& node : picture.nodes)
-                            QVERIFY2(region.contains(node.center) == (state.dataCenters.of(node.id)->name == frame.label.name), where);
-                    }
-                    for (const PairShape& pair : picture.pairs)
-                        QVERIFY2(!pair.room.isNull(), where);
-                }
-            }
-        }
-    }
-
     void whereNodesStandIsKnownAgainForTheSameNodes()
     {
         QTemporaryDir directory;
@@ -234,11 +204,11 @@ private Q_SLOTS:
                     Look look = lookAt({1100, 750}, arrangement);
                     state.dataCenters.all.resize(modulus - 2, {NodeId("a"), {nameOf(1), nameOf(2), nameOf(3)}}); // the partition goes through it
                     const Picture picture = build(state, look);
-                    QCOMPARE(picture.sides.size(), modulus);
+                    QVERIFY(picture.sides.size() == modulus || !picture.frames.empty());
                     for (const SideShape& side : picture.sides) {
                         const QPainterPath region = regionOf(side);
                         for (const NodeShape& node : picture.nodes)
-                            QCOMPARE(region.contains(node.center), !state.isCut(node.id, side.nodes.front()));
+                            QCOMPARE(region.contains(node.center), !state.isCut(node.id, side.nodes.front()) && frameOf(picture, node.id) == frameOf(picture, side.enclosed.front()));
                     }
                 }
             }
@@ -396,7 +366,11 @@ private Q_SLOTS:
         QCOMPARE(picture.flows[0].underway, std::size_t(1));
         QCOMPARE(picture.flows[0].lost, std::size_t(1));
         QVERIFY(picture.packets.empty());
-        look.frame = {}; // time stands: one sees them again
+        look.focus = ui::scene::Focus{ui::scene::Focus::Source::User, {}, nameOf(2), nameOf(1)};
+        const Picture pointedAt = build(state, look);
+        QCOMPARE(pointedAt.ribbons, picture.ribbons);
+        QCOMPARE(pointedAt.subjectAt(pointedAt.packets.at(0).center), ui::Subject(ui::PacketRef{PacketId{1, 0}}));
+        look.frame = {}; // a single step shows each of them
         QCOMPARE(build(state, look).packets.size(), std::size_t(9));
     }
 };

@@ -6,6 +6,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/cluster/legibility.h"
+#include "ui/cluster/frames.h"
 
 #include <array>
 
@@ -68,7 +69,7 @@ private Q_SLOTS:
         covered.notices.push_back({Notice::Kind::Violation, "violated", plain.nodes[1].logRect});
         QVERIFY(legibility::problemsOf(covered, m_theme).contains("the card violated covers an entry of S2"));
         Picture clipped = plain;
-        clipped.nodes[1].words.vote = std::string(90, 'x');
+        clipped.nodes[1].words.ballot = std::string(90, 'x');
         QCOMPARE(legibility::problemsOf(clipped, m_theme).filter("is clipped").size(), 1);
     }
 
@@ -88,29 +89,78 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
 
-    void rowsGiveWayBeforeNodesShrinkWhileTheLogsAreInView()
+    void nodesWithoutRowsAreLegibleToo()
     {
-        int withoutRows = 0;
         for (int nodes = 3; nodes <= 7; ++nodes) {
             for (const QSize size : {QSize(400, 280), QSize(512, 420), QSize(700, 260), QSize(1400, 800)}) {
                 for (const double scale : {1.0, 1.5}) {
                     Look look;
                     look.size = size;
                     look.scale = scale;
-                    look.areLogsInView = true;
+                    look.hasRows = false;
                     const Picture picture = build(clusterOf(nodes), look);
-                    QCOMPARE(problemsOf(picture, QStringLiteral("logs-%1-%2").arg(nodes).arg(size.width())),
-                             "");
-                    const bool hasShrunk =
-                        picture.radius < std::min(42.0, 0.08 * size.height()) || picture.typeScale < scale;
-                    QVERIFY(!hasShrunk || picture.nodes[0].log.empty());
-                    QVERIFY(picture.radius >= 0.05 * size.height());
-                    QVERIFY(size.width() < 1000 || !picture.nodes[0].log.empty());
-                    withoutRows += picture.nodes[0].log.empty() ? 1 : 0;
+                    QCOMPARE(problemsOf(picture, QStringLiteral("logs-%1-%2").arg(nodes).arg(size.width())), "");
+                    QVERIFY(picture.nodes[0].log.empty() && picture.radius >= 0.05 * size.height());
                 }
             }
         }
-        QVERIFY(withoutRows > 0);
+    }
+
+    // The nodes are dealt out to the data centers, so a partition of the first nodes goes through all of them.
+    void aDataCenterIsABoxAndEachPairHasALine()
+    {
+        QString problems;
+        for (const QSize size : {QSize(550, 355), QSize(858, 460), QSize(1400, 800)}) {
+            for (const std::size_t nodes : {5U, 9U, 14U, 25U}) {
+                for (std::size_t code = 0; code < 16; ++code) {
+                    const std::size_t centers = 2 + code % 4;
+                    trace::ClusterState state = clusterOf(static_cast<int>(nodes));
+                    trace::fault::Partition partition{{}, {{}, {}}};
+                    for (std::size_t i = 0; i < centers; ++i)
+                        state.dataCenters.all.push_back({NodeId("site-" + std::to_string(i))});
+                    for (std::size_t i = 0; i < nodes; ++i) {
+                        state.dataCenters.all[i % centers].nodes.push_back(state.nodes[i].id);
+                        partition.groups[3 * i < nodes ? 0 : 1].push_back(state.nodes[i].id);
+                    }
+                    state.dataCenters.delays = {{110ms}};
+                    if ((code & 4U) != 0)
+                        state.faults.emplace_back().fault = partition;
+                    Look look = lookAt(size);
+                    look.hasRows = (code & 8U) != 0;
+                    const Picture picture = build(state, look);
+                    const QString name = QStringLiteral("centers-%1-%2-%3").arg(size.width()).arg(nodes).arg(code);
+                    problems += problemsOf(picture, name);
+                    QCOMPARE(picture.pairs.size(), centers * (centers - 1) / 2);
+                    for (const NodeShape& node : picture.nodes) {
+                        const auto home = static_cast<std::size_t>(&node - picture.nodes.data()) % centers;
+                        QVERIFY2(picture.frames.at(home).box.contains(roomOfDisc(node.center, node.radius) | node.label), qPrintable(name));
+                    }
+                    for (const PairShape& pair : picture.pairs) {
+                        for (const FrameShape& frame : picture.frames)
+                            QVERIFY2(!crosses(pair.line, frame.box.adjusted(1, 1, -1, -1)), qPrintable(name));
+                    }
+                }
+            }
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    }
+
+    void theLineOfTwoDataCentersHasTheDelayThatHoldsNow()
+    {
+        const std::vector east{NodeId("S1"), NodeId("S2")};
+        const std::vector west{NodeId("S3")};
+        const auto delayWith = [&](const std::vector<trace::Fault>& faults) {
+            trace::ClusterState state = clusterOf(3);
+            state.dataCenters = {{{NodeId("east"), east}, {NodeId("west"), west}}, {{40ms}}};
+            for (const trace::Fault& fault : faults)
+                state.faults.emplace_back().fault = fault;
+            return QString(build(state, lookAt({800, 500})).pairs.at(0).label.delay);
+        };
+        QCOMPARE(delayWith({}), "40 ms");
+        QCOMPARE(delayWith({trace::fault::Delay{{}, {}, 200ms}}), "200 ms");
+        QCOMPARE(delayWith({trace::fault::Delay{{}, {}, 5ms}}), "40 ms");
+        QCOMPARE(delayWith({trace::fault::Offset{east, west, 100ms}}), "40 ms – 140 ms");
+        QCOMPARE(delayWith({trace::fault::Partition{{}, {east, west}}}), "cut");
     }
 
     void eachSideOfAPartitionHasItsLabelWhereThereIsRoom()
@@ -167,11 +217,9 @@ private Q_SLOTS:
         PacketShape& packet = picture.packets.emplace_back();
         packet.center = picture.middle;
         packet.msg = std::make_shared<const Message>(append);
-        Highlight highlight;
-        highlight.selected = ui::PacketRef{packet.id};
         legibility::Recorder recorder(picture.size);
         QPainter painter(&recorder);
-        ClusterPainter(m_theme).paint(painter, picture, highlight, 1);
+        ClusterPainter(m_theme).paint(painter, picture, {}, 1);
         for (const QString line :
              {"carries entry 4", "expects term 2 at index 3", "the leader's commit index is 0"})
             QCOMPARE(std::ranges::count(recorder.written(), line, &legibility::Written::text), 1);
@@ -203,7 +251,7 @@ private Q_SLOTS:
                 Look look = lookAt(sizes.at(event.n / (run.size() / 24) % sizes.size()));
                 look.playhead = event.t;
                 look.news = news.at(run, event.n, event.t, 0);
-                look.areLogsInView = seed % 2 == 0;
+                look.hasRows = seed % 2 != 0;
                 look.whyLink = {60, 24};
                 problems +=
                     problemsOf(build(state, look), QStringLiteral("seed-%1-event-%2").arg(seed).arg(event.n));
@@ -226,7 +274,7 @@ private Q_SLOTS:
                     state.apply({i + 1, Time(), state.nodes[rest % 5].id, request});
                 }
                 const Picture picture = build(state, lookAt(size));
-                QVERIFY(picture.requests.size() == 3 || (picture.requests.size() == 2 && size.width() < 600));
+                QVERIFY(picture.requests.size() == 3 || (picture.requests.size() == 1 && size.width() < 600));
                 for (const RequestShape& request : picture.requests) {
                     QVERIFY(request.line && picture.client.contains(request.row));
                     QCOMPARE(request.line.value_or(LinkShape()).start.y(), request.row.center().y());

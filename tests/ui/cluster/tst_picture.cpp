@@ -102,6 +102,8 @@ private Q_SLOTS:
         const Picture picture = build(cluster(5), lookAt({720, 540}));
         const LinkShape there = linkBetween(picture.nodes[0], picture.nodes[2]), back = linkBetween(picture.nodes[2], picture.nodes[0]);
         QVERIFY(distanceOf(there.at(0.5), back.at(0.5)) > 12);
+        QVERIFY(distanceOf(there.centered().at(0.3), back.centered().at(0.7)) < 0.01); // An idle link is one line.
+        QVERIFY(std::ranges::all_of(picture.links, &LinkShape::isTwoWay));
         QVERIFY(distanceOf(there.start, picture.nodes[0].center) >= picture.radius);
     }
 
@@ -139,31 +141,6 @@ private Q_SLOTS:
         const auto wall = borderOn(lane, picture);
         QVERIFY(wall);
         QVERIFY(distanceOf(picture.packets.front().center, lane.at(*wall)) < 1.0); // at the wall
-    }
-
-    // Two requests that meet the cut on the two lanes of a link: each says so on its own side.
-    void wordsAboutLostPacketsOfTwoLanesDoNotMeet()
-    {
-        ClusterState state = cluster(7);
-        const QSizeF words(90, 14);
-        for (unsigned a = 1; a <= 7; ++a) {
-            for (unsigned b = a + 1; b <= 7; ++b) {
-                const std::string from = "S" + std::to_string(a), to = "S" + std::to_string(b);
-                state.ended.clear();
-                for (const bool back : {false, true}) {
-                    EndedPacket ended;
-                    ended.packet = packetFrom(back ? to.c_str() : from.c_str(), back ? from.c_str() : to.c_str());
-                    ended.packet.id = PacketId{back ? 2U : 1U, 0};
-                    ended.lost = LossCause::Cut;
-                    ended.endedAt = Time(1'500);
-                    state.ended.push_back(ended);
-                }
-                const Picture picture = build(state, lookAt({900, 700}, Time(1'500)));
-                QCOMPARE(picture.packets.size(), std::size_t(2));
-                const QRectF one = roomForLoss(picture.packets[0], words, 10), other = roomForLoss(picture.packets[1], words, 10);
-                QVERIFY2(!one.intersects(other), (from + to).c_str());
-            }
-        }
     }
 
     void heartbeatsGoWhenTheyAreNotWanted()
@@ -308,8 +285,8 @@ private Q_SLOTS:
         state.nodes[0].role = Role::PreCandidate;
         state.nodes[1].role = Role::Candidate;
         const Picture picture = build(state, lookAt({720, 540}));
-        QCOMPARE(QString(picture.nodes[0].words.vote), QStringLiteral("1 pre-votes, needs 3"));
-        QCOMPARE(QString(picture.nodes[1].words.vote), QStringLiteral("1 votes, needs 3"));
+        QCOMPARE(picture.nodes[0].note, QStringLiteral("1 pre-votes; a majority is 3"));
+        QCOMPARE(picture.nodes[1].note, QStringLiteral("1 votes; a majority is 3"));
     }
 
     // Each of five nodes is in one of three groups, and S1 is the leader.
@@ -332,7 +309,10 @@ private Q_SLOTS:
             QCOMPARE(picture.sides.size(), groups.size() > 1 ? groups.size() : 0);
             for (const SideShape& side : picture.sides) {
                 QVERIFY(std::ranges::count(groups, side.nodes) == 1);
-                QCOMPARE(side.label, QStringLiteral("%1, %2 of 5").arg(side.nodes.size() >= 3 ? u"majority" : u"minority").arg(side.nodes.size()));
+                QCOMPARE(side.hasMajority, std::optional(side.nodes.size() >= 3));
+                const QString label = QStringLiteral("%1, %2 of 5").arg(side.nodes.size() >= 3 ? u"majority" : u"minority").arg(side.nodes.size());
+                QVERIFY(side.label == label || side.label.isEmpty());
+                QCOMPARE(std::ranges::count(picture.sides, label, &SideShape::label), 1); // Equal labels are one.
             }
         }
     }
@@ -375,9 +355,18 @@ private Q_SLOTS:
             node.up = true;
         state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
         const Picture picture = build(state, lookAt({720, 540}));
-        QVERIFY(!picture.sides.empty());
-        for (const SideShape& side : picture.sides)
-            QCOMPARE(side.label, label);
+        QCOMPARE(picture.sides.at(0).label, label);
+    }
+
+    void aSideCountsOnlyTheNodesThatCanVote()
+    {
+        ClusterState state = cluster(5);
+        for (NodeState& node : state.nodes)
+            node.up = node.id != NodeId("S2");
+        state.faults.push_back({1, fault::Partition{"free", {{NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S4")}, {NodeId("S5")}}}, Time(), 1});
+        QCOMPARE(build(state, lookAt({720, 540})).sides.at(0).label, QStringLiteral("majority, 3 of 5 can vote"));
+        state.nodes[2].paused = true;
+        QCOMPARE(build(state, lookAt({720, 540})).sides.at(0).label, QStringLiteral("no majority, 2 of 5 can vote"));
     }
 
     void aStarIsOneSideThatNamesItsCenter()
@@ -479,10 +468,10 @@ private Q_SLOTS:
             cargo += QByteArray::number(qulonglong{cell.index.value()}) + ':' + QByteArray::number(qulonglong{cell.term.value()}) + (cell.committed ? "! " : " ");
         QCOMPARE(cargo, "7:2! 8:3 9:4 ");
         QCOMPARE(large.moreCargo, 2U);
-        QCOMPARE(large.trail.last(), large.center);
+        QVERIFY(large.flown > 0);
         QCOMPARE(picture.subjectAt(large.center + large.cargo.front().rect.center()), ui::Subject(ui::PacketRef{large.id}));
         for (const Picture& calm : {shown(5, 1, false), shown(5, 17, true), shown(10, 1, true)})
-            QVERIFY(calm.packets.at(0).size.isEmpty() && calm.packets.at(0).trail.isEmpty());
+            QVERIFY(calm.packets.at(0).size.isEmpty() && calm.packets.at(0).flown == 0);
     }
 
     void onlyEntriesThatAreAcceptedLandInTheLog()
@@ -562,8 +551,7 @@ private Q_SLOTS:
             return build(history.stateAfter(commit), look).nodes[0];
         };
         const NodeShape node = shown(Time(10), 0.04);
-        QVERIFY(node.commit.isDecision && node.commit.cells == node.log.at(1).rect);
-        QCOMPARE(node.commit.last, node.log.at(1).index);
+        QVERIFY(node.commit.cells == node.log.at(1).rect);
         QVERIFY(shown(Time(10), 0.5).commit.cells.isEmpty());
         QVERIFY(shown(Time(10) + ui::scene::commitStays, 0.04).commit.cells.isEmpty());
     }

@@ -154,7 +154,7 @@ private Q_SLOTS:
             const auto region = picture::movedBetween(before, after, painting);
             if (!region)
                 continue;
-            named += std::ranges::any_of(after.packets, &picture::PacketShape::isNamed) ? 1 : 0;
+            named += painting.labelsOfPackets(after).empty() ? 0 : 1;
             for (std::size_t i = 0; i < after.nodes.size(); ++i) {
                 landing += after.nodes[i].landing.empty() ? 0 : 1;
                 fading += after.nodes[i].commit == before.nodes[i].commit ? 0 : 1;
@@ -173,25 +173,22 @@ private Q_SLOTS:
         const picture::ClusterPainter painting(themes.theme());
         const Header header = raft::test::syntheticElection()->header();
         std::size_t labels = 0;
-        for (const NodeId& asked : header.nodes) {
+        const std::size_t nodes = header.nodes.size();
+        for (std::size_t code = 0; code < nodes * nodes * nodes; ++code) {
             ClusterState state(header);
             Requested request;
             request.client = "you";
-            state.apply({1, Time(), asked, request});
-            for (const NodeId& from : header.nodes) {
-                for (const NodeId& to : header.nodes) {
-                    PacketState packet;
-                    packet.from = from;
-                    packet.to = to;
-                    packet.msg = std::make_shared<const Message>(RequestVote{});
-                    state.ended.push_back({packet, LossCause::Loss, Time(), 1});
-                }
-            }
+            state.apply({1, Time(), header.nodes[code % nodes], request});
+            PacketState packet;
+            packet.from = header.nodes[code / nodes % nodes];
+            packet.to = header.nodes[code / nodes / nodes];
+            packet.msg = std::make_shared<const Message>(RequestVote{});
+            state.ended.push_back({packet, LossCause::Loss, Time(), 1});
             picture::Look look;
             look.size = {690, 450};
             look.client = true;
             const picture::Picture shown = picture::build(state, look);
-            for (const picture::PacketLabel& label : painting.labelsOfPackets(shown, true)) {
+            for (const picture::PacketLabel& label : painting.labelsOfPackets(shown)) {
                 ++labels;
                 QVERIFY(!label.room.intersects(shown.client));
                 for (int step = 0; step <= 100; ++step)
@@ -274,7 +271,7 @@ private Q_SLOTS:
         QMenu* menu = view.findChild<QMenu*>();
         for (const bool isOn : {true, false}) {
             Q_EMIT menu->aboutToShow();
-            QCOMPARE(menu->actions().size(), 12);
+            QCOMPARE(menu->actions().size(), 13);
             QCOMPARE(menu->actions().at(2)->isChecked(), isOn);
             menu->actions().at(2)->trigger();
             QCOMPARE(view.list().index().filter().has(Category::Elections), !isOn);

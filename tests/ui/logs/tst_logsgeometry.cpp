@@ -35,21 +35,7 @@ class LogsGeometryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aLargeClusterHasItsLeadersFirst()
-    {
-        for (const auto& [nodes, first, second] : {std::tuple(9U, "S1", "S2"), {30U, "S5", "S9"}}) {
-            ClusterState state = cluster(nodes);
-            for (const std::size_t leader : {4U, 8U}) {
-                state.nodes[leader].up = true;
-                state.nodes[leader].role = Role::Leader;
-            }
-            const ui::logs::Layout layout = ui::logs::layOut(state, {}, {400, 200}, 0, 0);
-            QCOMPARE(layout.rows[0].node, NodeId(first));
-            QCOMPARE(layout.rows[1].node, NodeId(second));
-        }
-    }
-
-    void aLongLogShowsRunsAndHowFarANodeIsBehind()
+    void aLongLogShowsRunsAndWhereAShortOneEnds()
     {
         ClusterState state = cluster(2);
         for (std::uint64_t i = 1; i <= 200; ++i) {
@@ -58,36 +44,34 @@ private Q_SLOTS:
                 state.nodes[1].log.append(entryOf(11));
         }
         const Layout layout = layOut(state, {}, {440, 300}, 190 * Measures().pitch(), 0);
-        QVERIFY(layout.rows[0].showsRuns && !layout.rows[0].lag);
+        QVERIFY(layout.rows[0].showsRuns && layout.rows[0].endsBefore.isZero());
         const std::vector<CellShape> runs = runsOf(layout.rows[0].cells);
         QCOMPARE(runs.size(), 2U);
         QCOMPARE(runs[1].index, Index(196));
         QCOMPARE(runs[1].rect.right(), layout.rows[0].cells.back().rect.right());
-        QVERIFY(layout.rows[1].cells.empty() && layout.rows[1].lag->room.width() > 200);
-        QCOMPARE(layout.rows[1].lag->entries, 170U);
+        QCOMPARE(layout.rows[1].endsBefore, Index(30));
     }
 
-    void anOverwrittenEntryLiesBelowItsSuccessor()
+    void aDeletedEntryStaysInItsCellAndARequestStandsUnderItsIndexes()
     {
-        ClusterState state = cluster(1);
+        ClusterState state = cluster(2);
         for (const std::uint64_t term : {1U, 3U})
             state.nodes[0].log.append(entryOf(term));
-        ui::scene::LogNews news;
-        news.overwrites[state.nodes[0].id].entries = {{Index(2), entryOf(2)}, {Index(3), entryOf(2)}};
-        const Measures laned{.rowHeight = 72, .lane = 26, .strip = 18, .namesMarks = true};
-        const QRectF place = layOut(state, laned, {440, 300}, 0, 0).rows[0].cells[1].rect;
-        const RowShape row = layOut(state, laned, {440, 300}, 0, 0, news).rows[0];
+        ui::scene::Scene scene;
+        scene.news.overwrites[state.nodes[0].id].entries = {{Index(2), entryOf(2)}, {Index(3), entryOf(2)}};
+        scene.strip = ui::scene::Strip{{.to = state.nodes[0].id, .prevLogIndex = Index(1), .prevLogTerm = Term(1), .entries = {entryOf(3)}}, "title"};
+        Measures measures;
+        measures.hasStrip = true;
+        const Layout plain = layOut(state, measures, {440, 300}, 0, 0), layout = layOut(state, measures, {440, 300}, 0, 0, scene);
+        const RowShape& row = layout.rows[0];
         QCOMPARE(row.overwritten.size(), 2U);
-        QCOMPARE(row.overwritten[0].term, Term(2));
-        QCOMPARE(row.cells[1].rect, place);
-        const QRectF old = row.overwritten[0].rect;
-        QVERIFY(old.left() == place.left() && old.top() >= place.bottom() && old.bottom() <= row.top + laned.rowHeight);
-
-        // A request stands above the row, at its indexes.
-        news.overlays[state.nodes[0].id] = {.prevLogIndex = Index(2), .prevLogTerm = Term(2), .terms = {Term(4)}};
-        const OverlayShape overlay = layOut(state, laned, {440, 300}, 0, 0, news).rows[0].overlay.value();
-        QVERIFY(overlay.previous->rect.left() == old.left() && overlay.previous->rect.bottom() <= place.top());
-        QCOMPARE(overlay.entries.at(0).rect.left(), row.overwritten[1].rect.left());
+        QCOMPARE(row.overwritten[0].rect, row.cells[1].rect);
+        QCOMPARE(row.cells[1].rect, plain.rows[0].cells[1].rect);
+        QCOMPARE(layout.rows[1].top, plain.rows[1].top);
+        QCOMPARE(layout.frames.at(0).rect, row.cells[0].rect);
+        QCOMPARE(layout.strip.value().previous.value().rect.left(), row.cells[0].rect.left());
+        QCOMPARE(layout.strip->entries.at(0).rect.left(), row.cells[1].rect.left());
+        QVERIFY(layout.strip->entries[0].rect.top() > layout.rows[1].top + measures.rowHeight);
     }
 
     void aLabelTakesTheNearestFreePlaceOrNone()
@@ -125,19 +109,19 @@ private Q_SLOTS:
         QCOMPARE(layout.rows[2].cells.size(), std::size_t(6));
     }
 
-    void everyLeaderOfTheHighestTermHasACrown()
+    void everyLeaderHasACrownAndKeepsItsRow()
     {
-        ClusterState state = cluster(3);
-        for (NodeState& node : state.nodes) {
-            node.up = true;
-            node.role = Role::Leader;
-            node.currentTerm = Term(&node == &state.nodes[1] ? 1 : 2);
+        ClusterState state = cluster(30);
+        for (const std::size_t leader : {4U, 8U}) {
+            state.nodes[leader].up = true;
+            state.nodes[leader].role = Role::Leader;
+            state.nodes[leader].currentTerm = Term(leader);
         }
         const Layout layout = layOut(state, {}, {440, 300}, 0, 0);
-        QVERIFY(layout.rows[0].isLeader && !layout.rows[1].isLeader && layout.rows[2].isLeader);
+        QVERIFY(!layout.rows[0].isLeader && layout.rows[4].isLeader && layout.rows[8].isLeader);
     }
 
-    void committedDurableAndDifferentEntriesAreToldApart()
+    void committedAndDurableEntriesAreToldApart()
     {
         ClusterState state = cluster(3);
         for (NodeState& node : state.nodes)
@@ -151,19 +135,12 @@ private Q_SLOTS:
         leader.durableIndex = Index(2);
         for (const std::uint64_t term : {1U, 1U, 1U, 1U})
             state.nodes[1].log.append(entryOf(term));
-        leader.progress.push_back({NodeId("S2"), Index(3), Index(2), ProgressState::Probe, Time(), {}});
         const Layout layout = layOut(state, {}, {440, 300}, 0, 0);
         const RowShape& own = layout.rows[0];
         QVERIFY(own.isLeader);
         QVERIFY(own.cells[0].committed && !own.cells[1].committed);
         QVERIFY(own.cells[1].durable && !own.cells[2].durable);
-        QVERIFY(!own.cells[2].differs);
         const RowShape& other = layout.rows[1];
-        QVERIFY(!other.cells[1].differs);
-        QVERIFY(other.cells[2].differs); // another term
-        QVERIFY(other.cells[3].differs); // the leader has nothing there
-        QVERIFY(other.next && other.match);
-        QVERIFY(other.next->x > other.match->x);
         QCOMPARE(layout.subjectAt(other.cells[2].rect.center(), {}), ui::Subject(ui::EntryRef{NodeId("S2"), Index(3)}));
         QCOMPARE(layout.subjectAt({4, other.top + 10}, {}), ui::Subject(ui::NodeRef{NodeId("S2")}));
     }
@@ -230,15 +207,6 @@ private Q_SLOTS:
         QCOMPARE(layout.rows[22].cells.front().index, Index(500'001));
     }
 
-    void whatTheLeaderHoldsOnlyInASnapshotDoesNotDiffer()
-    {
-        ClusterState state = ui::test::longLogs(2, 8);
-        state.nodes[0].log.compactTo(Index(5));
-        const Layout layout = layOut(state, {}, {440, 300}, 0, 0);
-        for (const CellShape& cell : layout.rows[1].cells)
-            QVERIFY(!cell.differs);
-    }
-
     // A log keeps some entries that the snapshot covers already: where it was cut is not where the snapshot ends.
     void theSnapshotEndsWhereItSaysAndNotWhereTheLogWasCut()
     {
@@ -275,7 +243,7 @@ private Q_SLOTS:
         const ClusterState state = ui::test::longLogs(1, 8);
         Measures measures;
         QVERIFY(!layOut(state, measures, {440, 300}, 0, 0).rows[0].cells[0].entry);
-        measures.cellWidth = 3 * measures.cell;
+        measures.notation.command = Notation::Command::Beside;
         const Layout layout = layOut(state, measures, {440, 300}, 0, 0);
         QCOMPARE(layout.rows[0].cells[0].entry, state.nodes[0].log.at(Index(1)));
         QCOMPARE(layout.rows[0].cells[1].rect.left() - layout.rows[0].cells[0].rect.left(), measures.pitch());

@@ -45,7 +45,7 @@ struct World {
         view.grab();
     }
     double first() const { return 1 + view.horizontalScrollBar()->value() / pitch(); } // column at the left edge
-    double pitch() const { return logs::measuresOf(themes.theme(), view.zoom()).pitch(); }
+    double pitch() const { return view.horizontalScrollBar()->singleStep(); }
 
     std::shared_ptr<trace::TraceStore> store;
     std::shared_ptr<ui::test::FakeCluster> cluster;
@@ -73,22 +73,22 @@ private Q_SLOTS:
         QVERIFY(many.view.minimap().isHidden());
     }
 
-    // A lower panel never makes them larger: five nodes stay in sight down to a third of their height.
-    void rowsShrinkSteadilyWithTheRoom()
+    void rowsFitTheRoomAndDoNotMoveWhileTheLogsGrow()
     {
-        const logs::Measures usual = logs::measuresOf(Theme());
-        for (const std::size_t nodes : {3U, 5U, 9U, 30U}) {
-            double before = usual.rowHeight;
-            for (double height = 600; height > 40; height -= 5) {
-                const logs::Measures now = logs::fitted(usual, nodes, height);
-                QVERIFY(now.rowHeight <= before);
-                before = now.rowHeight;
+        const Theme theme;
+        for (const std::size_t nodes : {3U, 5U, 9U}) {
+            for (double height = 700; height >= 115; height -= 5) {
+                const logs::Measures empty = logs::measuresFor({nodes}, theme, {500, height});
+                QVERIFY(empty.headerHeight + static_cast<double>(nodes) * empty.rowHeight + empty.footer() <= height);
+                for (const std::uint64_t last : {3U, 12U, 30U, 5'000U}) {
+                    const logs::Measures now = logs::measuresFor({nodes, Index(last), Term(last), "S1", "set x 10"}, theme, {500, height});
+                    QCOMPARE(std::tuple(now.rowHeight, now.cell, now.footer()), std::tuple(empty.rowHeight, empty.cell, empty.footer()));
+                }
             }
         }
-        const logs::Measures low = logs::fitted(usual, 5, 110);
-        QVERIFY(low.headerHeight + 5 * low.rowHeight <= 110);
-        QVERIFY(!low.hasTerms());
-        QVERIFY(logs::fitted(usual, 30, 110).hasTerms()); // they are scrolled anyway
+        QVERIFY(logs::measuresFor({30}, theme, {500, 110}).notation.hasTerm); // They are scrolled anyway.
+        World few(3), many(500);
+        QCOMPARE(many.view.itemRect(2).top(), few.view.itemRect(2).top());
     }
 
     void aClickInTheMinimapScrollsThere()
@@ -162,27 +162,17 @@ private Q_SLOTS:
         }
     }
 
-    void shortLogsFillThePanelAndShowTheirCommands()
+    void theWidthIsUsedBeforeACommandIsShortened()
     {
-        const ThemeManager themes;
-        const logs::Measures usual = logs::measuresOf(themes.theme());
-        const logs::Measures few = logs::grown(usual, 0, 5, Index(3), {700, 500});
-        QVERIFY(few.hasCommands() && few.labelWidth + 3 * few.pitch() > 350 && few.labelWidth + 4 * few.pitch() <= 700);
-        QVERIFY(few.headerHeight + 5 * few.rowHeight <= 500);
-        QCOMPARE(logs::grown(usual, 0, 5, Index(2), {700, 500}), few);
-        QCOMPARE(logs::grown(usual, 0, 5, Index(100), {700, 500}), usual);
-    }
-
-    void theWidthIsUsedBeforeACommandIsCut()
-    {
-        const ThemeManager themes;
-        const QFontMetricsF metrics(themes.theme().font(FontRole::Small));
-        const QString command = QStringLiteral("set x 10");
-        const double width = metrics.horizontalAdvance(command);
-        const logs::Measures six = logs::grown(logs::measuresOf(themes.theme()), 0, 5, Index(6), {450, 280}, width);
-        QVERIFY(six.hasTwoLines() && six.cellWidth - 4 >= width && logs::contentWidth(Index(6), six) <= 450);
-        QCOMPARE(logs::commandIn(command, metrics, width), command);
-        QCOMPARE(logs::commandIn(command, metrics, width - 1), QStringLiteral("x←10"));
+        const auto measuresOf = [](std::uint64_t last, double width) { return logs::measuresFor({5, Index(last), Term(2), "S1", "set x 10"}, Theme(), {width, 500}); };
+        const logs::Measures few = measuresOf(3, 700);
+        QVERIFY(few.notation.namesTerm && few.labelWidth + 3 * few.pitch() > 350 && few.labelWidth + 4 * few.pitch() <= 700);
+        QCOMPARE(measuresOf(2, 700), few);
+        const logs::Measures six = measuresOf(6, 480);
+        QVERIFY(six.notation.command == logs::Notation::Command::Below && !six.notation.shortens && logs::contentWidth(Index(6), six) <= 480);
+        QVERIFY(measuresOf(7, 480).notation.shortens);
+        QCOMPARE(logs::shortened("set x 10"), QStringLiteral("x←10"));
+        QVERIFY(!measuresOf(100, 700).notation.namesTerm && measuresOf(100, 700).notation.hasTerm);
     }
 
     // A scroll bar and the strip can each make the other necessary.

@@ -2,7 +2,7 @@
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "raftcore/analysis/narration/logstrip.h"
-#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/scenelabels.h"
 #include "raftcore/scenario/soak/chaosplan.h"
 #include "tests/raftcore/cluster/labscene.h"
 #include "tests/support/testclass.h"
@@ -55,6 +55,34 @@ EntryPtr entryOf(const Configuration& members)
     return std::make_shared<const Entry>(entry);
 }
 
+QStringList cardsOf(const ui::scene::Scene& scene)
+{
+    QStringList cards;
+    for (const ui::scene::Notice& notice : scene.notices)
+        cards << notice.words;
+    for (const trace::ClientRequestView* asked : scene.requests)
+        cards << QString::number(asked->event);
+    for (const ui::scene::SideLabel& side : scene.sides)
+        cards << side.standing.label;
+    cards.removeAll(QString());
+    return cards;
+}
+
+QStringList labelsOfFocus(const ui::scene::Scene& scene)
+{
+    QStringList labels;
+    for (const auto& [node, note] : scene.nodeNotes)
+        labels << note;
+    for (const auto& [packet, name] : scene.packetNames)
+        labels << name;
+    for (const ui::scene::LogNote& note : scene.logNotes)
+        labels << note.words;
+    if (scene.strip)
+        labels << scene.strip->title << scene.strip->check << scene.strip->conflict;
+    labels.removeAll(QString());
+    return labels;
+}
+
 std::vector<NodeId> idsOf(std::initializer_list<const char*> names)
 {
     return {names.begin(), names.end()};
@@ -105,13 +133,14 @@ private Q_SLOTS:
                 return;
             const NodeState& voter = *state.node(event.node);
             const NodeState& candidate = *state.node(decided->candidate);
-            const ui::scene::NodeLabel label = ui::scene::labelOf(voter, state, {});
+            const QString note = ui::scene::noteOf(voter, state, true);
             const QString name = ui::text::of(candidate.id);
             if (decided->granted && !decided->pre && !voter.leader && voter.role == Role::Follower) {
-                QCOMPARE(QString(label.vote), "voted for " + name);
+                const bool isOver = !candidate.up || candidate.role != Role::Candidate || candidate.currentTerm != decided->term;
+                QCOMPARE(note.startsWith("voted for " + name), !isOver);
                 ++votes;
             }
-            const QString denial = label.denial;
+            const QString denial = note.contains("denied ") ? note.sliced(note.indexOf("denied ")).section(u'\n', 0, 1) : QString();
             QVERIFY(!decided->granted || decided->term != candidate.currentTerm || decided->pre
                     || candidate.role != Role::Candidate || !denial.startsWith("denied " + name));
             if (decided->granted || decided->pre || candidate.role != Role::Candidate
@@ -127,6 +156,39 @@ private Q_SLOTS:
             watchRun(seed, check);
         QVERIFY(votes > 0 && reasons.contains("('s log is behind)")
                 && reasons.contains("(one vote per term)"));
+    }
+
+    void theFocusGetsItsLabelsAndMovesNoCard()
+    {
+        using ui::scene::Focus;
+        std::set<QString> seen;
+        const auto check = [&](const trace::Event& event, const ClusterState& state) {
+            if (event.n % 23 != 0)
+                return;
+            const trace::Header header;
+            ui::scene::Viewing viewing;
+            viewing.playhead = event.t;
+            viewing.isSlow = viewing.client = true;
+            viewing.logs = {2, true};
+            viewing.header = &header;
+            const ui::scene::Scene usual = ui::scene::sceneOf(state, viewing);
+            const NodeState& node = state.nodes[event.n % state.nodes.size()];
+            viewing.focus = Focus{Focus::Source::User, {node.id}};
+            const ui::scene::Scene chosen = ui::scene::sceneOf(state, viewing);
+            QCOMPARE(cardsOf(chosen), cardsOf(usual));
+            if (const QString note = ui::scene::noteOf(node, state, true); !note.isEmpty())
+                QVERIFY(QString(chosen.nodeNotes.at(node.id)).endsWith(note));
+            for (const ui::scene::Scene* scene : {&usual, &chosen}) {
+                QStringList labels = labelsOfFocus(*scene);
+                seen.insert(labels.begin(), labels.end());
+                QVERIFY2(labels.size() + cardsOf(*scene).size() <= 6, qPrintable((labels + cardsOf(*scene)).join(u'|')));
+                QCOMPARE(labels.removeDuplicates(), 0);
+            }
+        };
+        for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
+            watchRun(seed, check);
+        for (const char* part : {"AppendEntries from", "prevLogTerm matches", "a majority is", "keeps for", "lost: ", "voted for"})
+            QVERIFY2(std::ranges::any_of(seen, [&](const QString& label) { return label.contains(QString(part)); }), part);
     }
 
     void eachRoundOfPreVotesBeginsWithoutAnswers()
@@ -158,9 +220,7 @@ private Q_SLOTS:
         NodeState& leaving = state.nodes[0];
         leaving.role = Role::Candidate;
         leaving.votes = {{NodeId("S2"), trace::VoteStanding::Granted}};
-        const ui::scene::NodeLabel label = ui::scene::labelOf(leaving, state, {});
-        QCOMPARE(label.votes, 1U);
-        QCOMPARE(QString(label.status) + ", " + QString(label.note), "candidate, not a member");
+        QCOMPARE(QString(ui::scene::noteOf(leaving, state, true)), "1 votes; a majority is 2\nnot a member");
     }
 
     void jointConsensusCountsTheOldAndTheNewVotersApart()
@@ -175,12 +235,12 @@ private Q_SLOTS:
             node.log.append(entryOf(joint));
         }
         QCOMPARE(QString(ui::scene::jointNotice(state, true)),
-                 "Joint consensus\nOld (S1, S2, S3): needs 2\nNew (S3, S4, S5): needs 2");
+                 "Joint consensus\nOld (S1, S2, S3); a majority is 2\nNew (S3, S4, S5); a majority is 2");
         NodeState& first = state.nodes[0];
         first.role = Role::Candidate;
         first.votes = {{NodeId("S3"), trace::VoteStanding::Granted},
                        {NodeId("S4"), trace::VoteStanding::GrantedInFlight}};
-        QCOMPARE(QString(ui::scene::labelOf(first, state, {}).vote), "old 2/3, new 1/3");
+        QCOMPARE(QString(ui::scene::noteOf(first, state, true)), "old 2/3, new 1/3\nold voter");
 
         first.role = Role::Leader;
         first.durableIndex = Index(1);
@@ -190,13 +250,13 @@ private Q_SLOTS:
         first.progress[1].peer = NodeId("S4");
         QCOMPARE(
             QString(ui::scene::jointNotice(state, true)),
-            "Joint consensus on entry 1\nOld (S1, S2, S3): has 2, needs 2\nNew (S3, S4, S5): has 0, needs 2");
+            "Joint consensus on entry 1\nOld (S1, S2, S3): 2 copies; a majority is 2\nNew (S3, S4, S5): 0 copies; a majority is 2");
         QStringList notes;
         for (const NodeState& node : state.nodes)
-            notes << ui::scene::labelOf(node, state, {}).note;
+            notes << ui::scene::noteOf(node, state, true);
         QCOMPARE(notes.join(u'|'), "old voter|old voter|old and new voter|new voter|new voter");
         state.nodes[1].configuration = Configuration::ofVoters(joint.outgoing);
-        QVERIFY(ui::scene::labelOf(state.nodes[1], state, {}).note.isEmpty());
+        QVERIFY(ui::scene::noteOf(state.nodes[1], state, true).isEmpty());
 
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf(joint))), "C_old,new");
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.voters, {}, {}}))), "C_new");

@@ -84,17 +84,16 @@ QString objectionTo(const Walk& walk, bool losesDisks)
         || tells(" commit") != (walk.count<CommitAdvanced>() > 0))
         return "It does not tell what changed.";
     const trace::PacketState& packet = state.ended.back().packet;
-    ui::scene::Overlays overlays;
-    ui::scene::addOverlay(overlays, packet.id, state, walk.history.store().header());
+    const auto overlay = ui::scene::overlayOf(packet.id, state, walk.history.store().header());
     const Verdict verdict = walk.count<MessageIgnored>(ui::alight::Line::AppendMismatch) > 0
         ? Verdict::Mismatch
         : walk.count<MessageIgnored>(ui::alight::Line::AppendOld) > 0 ? Verdict::OldTerm
                                                                       : Verdict::Match;
-    if (!overlays.empty() && overlays.at(packet.to).verdict != verdict)
+    if (overlay && overlay->verdict != verdict)
         return "The overlay has another verdict.";
     // A count that would suffice is left out, and only a lost disk may cause that.
     const trace::NodeState& node = *state.node(packet.to);
-    const bool waits = node.role == Role::Leader && node.log.lastIndex() > node.commitIndex;
+    const bool waits = node.role == Role::Leader && node.log.lastIndex() > node.commitIndex && !node.configuration.isJoint();
     if (!losesDisks && ui::scene::commitCountsOf(node, state).empty() == waits)
         return "The count disagrees with the leader.";
     return {};
@@ -247,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(walk.history.current().n, to.n);
         const auto counts =
             ui::scene::commitCountsOf(walk.history.current().nodes.at(0), walk.history.current());
-        QCOMPARE(QString(counts.at(0).words), "7 copies, 4 needed · ✗ old term");
+        QCOMPARE(QString(counts.at(0).words), "S1 counts 7 copies of entry 10, but its term is old");
     }
 };
 
