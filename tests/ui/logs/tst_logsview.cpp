@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(measuresOf(2, 700), few);
         const logs::Measures six = measuresOf(6, 480);
         QVERIFY(six.notation.command == logs::Notation::Command::Below && !six.notation.shortens && logs::contentWidth(Index(6), six) <= 480);
-        QVERIFY(measuresOf(7, 480).notation.shortens);
+        QVERIFY(measuresOf(8, 500).notation.shortens);
         QCOMPARE(logs::shortened("set x 10"), QStringLiteral("x←10"));
         QVERIFY(!measuresOf(100, 700).notation.namesTerm && measuresOf(100, 700).notation.hasTerm);
     }

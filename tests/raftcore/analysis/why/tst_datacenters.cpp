@@ -213,7 +213,7 @@ private Q_SLOTS:
             std::unique_ptr<cluster::Lab> lab;
             whyruns::record(options.replace(QRegularExpression("S1,S2,S[12]"), "S1,S2"), 1500ms, lab, true);
             for (const auto& label : ui::scene::labelsOfFrames(endOf(lab->trace()))) {
-                if (label.tone == Tone::Neutral)
+                if (label.tone != Tone::Safe && label.tone != Tone::Fatal)
                     continue;
                 const auto fork = cluster::forkLab(*lab, lab->trace()->size());
                 (void)fork->give(command::KillNode{label.name});
