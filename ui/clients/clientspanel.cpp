@@ -164,6 +164,8 @@ void ClientsPanel::makeRows()
     setKind(m_list, "bare");
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents); // A narrow panel scrolls sideways.
     m_list->header()->setResizeContentsPrecision(0); // measures only the rows in sight
+    // A bar that came and went could cover the one row that needs it, and would then flicker for ever.
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
     layout->addWidget(m_list, 1);
     row({{m_sums, 1}, {m_retry, 0}});
     m_showOptions->setIcon(themedIcon(QStringLiteral("adjustments"), m_themes));
