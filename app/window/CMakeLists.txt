@@ -36,6 +36,7 @@ raftarium_library(app_window COLD
     layout/defaultlayout.cpp layout/defaultlayout.h
     layout/docktabs.cpp layout/docktabs.h
     layout/earlierlayout.cpp layout/earlierlayout.h
+    layout/footer.cpp layout/footer.h
     layout/panels.cpp layout/panels.h
     layout/presenter.cpp layout/presenter.h
     layout/showpanel.cpp layout/showpanel.h

@@ -39,6 +39,7 @@
 #include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
 #include "ui/rules/rulesets.h"
+#include "ui/scenarios/storypanel.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/plaintext.h"
 #include "ui/why/whylink.h"
@@ -146,6 +147,11 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     new ui::FocusPolicy(*this, m_context.picture);
     makeMenus(m_context, *m_opener);
     auto* modes = new ModeBar(m_session, m_actions, *this);
+    connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, modes] {
+        modes->setLessonLeads(m_lessons->lessonLeads());
+        m_workspaces->setLessonLeads(m_lessons->lessonLeads());
+    });
+    connect(m_status, &StatusLine::messageChanged, &m_lessons->bar(), &ui::scenarios::StoryPanel::setNotice);
     connect(m_tour.get(), &TourController::changed, this, [this, modes] {
         modes->setWithheld(m_tour->isWelcoming());
         m_status->setControlsWithheld(m_tour->isWelcoming());

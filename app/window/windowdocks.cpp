@@ -79,7 +79,7 @@ void MainWindow::makeCenter()
     column->addLayout(pictures, 1);
     column->addLayout(&m_context.belowPicture);
     ui::Headline* headline = &m_context.headline;
-    column->addWidget(headline);
+    m_context.belowPicture.addWidget(headline);
     const QString lingers = QStringLiteral("playback/linger");
     headline->setLingers(QSettings().value(lingers, true).toBool());
     ActionBuilder(m_actions, QStringLiteral("run"), "run.linger", "hourglass")
@@ -121,7 +121,7 @@ void MainWindow::makePanels()
         {"tuning", QT_TRANSLATE_NOOP("app::Panels", "Timers"), new ui::TuningPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {},
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
-        {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {Learn}},
+        {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {}, Qt::CTRL | Qt::Key_L},
         {"task", QT_TRANSLATE_NOOP("app::Panels", "Task"), task},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},

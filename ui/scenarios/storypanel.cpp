@@ -32,11 +32,29 @@ namespace ui::scenarios {
 namespace {
 
 constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 52, mostMeasured = 50;
-constexpr double captionScale = 1.25; // of the heading: it is read from the last row
+constexpr double captionScale = 1.4; // of the heading: it is read from the last row
+
+// These lengths are the same in every lesson, so that Back and Next are too. They are pixels at the usual text size.
+constexpr int nextWidth = 160; // for the labels of the course, in each language
+constexpr int barHeight = 176; // for the longest question of the course, with its answers
 
 bool isSolutionShown(const Question& question, int chosen)
 {
     return chosen == question.right || (chosen >= 0 && question.explanations.value(chosen).isEmpty());
+}
+
+QFont enlarged(QFont font, double scale)
+{
+    if (font.pixelSize() > 0)
+        font.setPixelSize(static_cast<int>(font.pixelSize() * scale));
+    else
+        font.setPointSizeF(font.pointSizeF() * scale);
+    return font;
+}
+
+bool hasUnmetCheck(const Caption& caption)
+{
+    return !std::ranges::all_of(caption.expected, &Expected::isMet);
 }
 
 // A projector has width to spare, but the checks behind an answer need all of the height.
@@ -54,96 +72,60 @@ void color(QLabel* label, const QColor& value)
 
 } // namespace
 
-// Its panel says how high it is to be where there is room, and at least.
-class StoryPanel::Body : public FittingArea {
-public:
-    using FittingArea::FittingArea;
-    QSize sizeHint() const override { return {QScrollArea::sizeHint().width(), m_wanted}; }
-    QSize minimumSizeHint() const override { return {QScrollArea::minimumSizeHint().width(), m_least}; }
-    void setHeights(int least, int wanted)
-    {
-        if (least == m_least && wanted == m_wanted)
-            return;
-        m_least = least;
-        m_wanted = wanted;
-        updateGeometry();
-    }
-
-private:
-    int m_least = 0, m_wanted = 0;
-};
-
 StoryPanel::StoryPanel(ThemeManager& themes, QWidget* parent)
-    : QWidget(parent), m_themes(themes), m_title(new ElidedLabel(this)), m_place(new ElidedLabel(this)), m_count(new QLabel(this))
+    : QWidget(parent), m_themes(themes), m_title(new ElidedLabel(this)), m_aside(new ElidedLabel(this)), m_count(new QLabel(this))
 {
     setObjectName(QStringLiteral("story"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(side, 6, 10, 6);
-    layout->setSpacing(gap);
-    makeHead(layout);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setSpacing(0);
+    m_rows = new QVBoxLayout;
+    m_rows->setContentsMargins(side, 6, 10, 6);
+    m_rows->setSpacing(gap);
+    whole->addLayout(m_rows);
+    makeHead();
     makeBody();
-    layout->addWidget(m_scroll, 1);
+    m_rows->addWidget(m_scroll, 1);
     m_task = new QPushButton(this);
     m_task->setObjectName(QStringLiteral("task"));
     m_task->setFocusPolicy(Qt::TabFocus);
     setKind(m_task, "primary");
     connect(m_task, &QPushButton::clicked, this, &StoryPanel::taskWanted);
-    layout->addWidget(m_task, 0, Qt::AlignLeft);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    m_rows->addWidget(m_task, 0, Qt::AlignLeft);
     connect(&m_themes, &ThemeManager::changed, this, &StoryPanel::dress);
     if (parent)
         parent->installEventFilter(this); // how high it may be depends on the room that there is
     dress();
-    retranslate();
 }
 
-QToolButton* StoryPanel::button(const char* icon, void (StoryPanel::*wanted)())
+void StoryPanel::makeHead()
 {
-    auto* button = new QToolButton(this);
-    button->setIcon(themedIcon(QString::fromLatin1(icon), m_themes));
-    button->setFocusPolicy(Qt::TabFocus); // after a click Space still runs and stops
-    connect(button, &QToolButton::clicked, this, wanted);
-    return button;
-}
-
-void StoryPanel::makeHead(QVBoxLayout* layout)
-{
-    m_back = new QPushButton(this);
-    m_previous = button("player-skip-back", &StoryPanel::previousWanted);
-    m_play = button("player-play", &StoryPanel::playWanted);
-    m_stops = new QToolButton(this);
-    m_stops->setCheckable(true);
-    m_stops->setChecked(true);
-    m_stops->setFocusPolicy(Qt::TabFocus);
-    m_stops->setIcon(themedIcon(QStringLiteral("hand-stop"), m_themes));
-    connect(m_stops, &QToolButton::toggled, this, &StoryPanel::stopsChanged);
-    m_close = button("x", &StoryPanel::closeWanted);
+    m_title->setObjectName(QStringLiteral("storyTitle"));
+    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_title->setLines(2);
+    m_aside->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_count->setAlignment(Qt::AlignCenter);
+    m_handOver = new QPushButton(this);
+    setKind(m_handOver, "quiet");
+    connect(m_handOver, &QPushButton::clicked, this, [this] { Q_EMIT m_lead == Lead::Lesson ? takeOverWanted() : backToStoryWanted(); });
+    m_previous = new QPushButton(this);
+    m_previous->setObjectName(QStringLiteral("previous"));
+    connect(m_previous, &QPushButton::clicked, this, &StoryPanel::previousWanted);
     m_next = new QPushButton(this);
-    m_next->setFocusPolicy(Qt::TabFocus);
-    setKind(m_next, "primary");
+    m_next->setObjectName(QStringLiteral("next"));
     m_next->installEventFilter(this);
     connect(m_next, &QPushButton::clicked, this, &StoryPanel::nextWanted);
-    m_back->setFocusPolicy(Qt::TabFocus);
-    connect(m_back, &QPushButton::clicked, this, &StoryPanel::backToStoryWanted);
-    m_title->setObjectName(QStringLiteral("storyTitle"));
-    auto* titles = new QVBoxLayout;
-    titles->setSpacing(0);
-    for (QLabel* label : {m_title, m_place}) {
-        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        titles->addWidget(label);
-    }
-    setPlace({});
-    m_count->setAlignment(Qt::AlignRight | Qt::AlignTop);
+    m_close = new QToolButton(this);
+    m_close->setIcon(themedIcon(QStringLiteral("x"), m_themes));
+    connect(m_close, &QToolButton::clicked, this, &StoryPanel::closeWanted);
+    for (QWidget* button : std::initializer_list<QWidget*>{m_handOver, m_previous, m_next, m_close})
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
     m_head = new QHBoxLayout;
     m_head->setSpacing(6);
-    m_head->addLayout(titles, 1);
-    m_head->addWidget(m_count);
-    m_head->addStretch();
-    m_head->addSpacing(6);
-    for (QWidget* each : {static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_stops), static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_play),
-                          static_cast<QWidget*>(m_next), static_cast<QWidget*>(m_close)})
+    m_head->addWidget(m_title, 1);
+    for (QWidget* each : std::initializer_list<QWidget*>{m_aside, m_handOver, m_count, m_previous, m_next, m_close})
         m_head->addWidget(each);
-    layout->addLayout(m_head);
+    m_rows->addLayout(m_head);
 }
 
 void StoryPanel::makeBody()
@@ -168,7 +150,8 @@ void StoryPanel::makeBody()
                           static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_moral), m_endings, static_cast<QWidget*>(m_expected)})
         rows->addWidget(each);
     rows->addStretch();
-    m_scroll = new Body(m_body, this);
+    m_scroll = new FittingArea(m_body, this);
+    m_scroll->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // It takes what the buttons leave.
 }
 
 // ------------------------------------------------------------ what is told
@@ -191,9 +174,23 @@ void StoryPanel::retell(Story story)
 
 void StoryPanel::showTitle()
 {
-    if (m_position.place != Place::Story) // The narration takes the caption's place then.
-        return m_title->setWords(captionWords());
-    m_title->setWords(m_story.variant.isEmpty() ? m_story.title : tr("%1 · %2", "a scenario, its variant").arg(m_story.title, m_story.variant));
+    const bool isStory = m_position.place == Place::Story;
+    const bool showsNotice = !m_notice.isEmpty() && (m_lead == Lead::Lesson || m_isPresenting);
+    const ColorRole ofNotice = m_isNoticeProblem ? ColorRole::Fault : ColorRole::Text;
+    color(m_title, m_themes.theme().color(showsNotice ? ofNotice : ColorRole::TextMuted));
+    if (showsNotice)
+        m_title->setWords(m_notice);
+    else if (!isStory) // The narration takes the caption's place then.
+        m_title->setWords(captionWords());
+    else
+        m_title->setWords(m_story.variant.isEmpty() ? m_story.title : tr("%1 · %2", "a scenario, its variant").arg(m_story.title, m_story.variant));
+
+    const Caption* caption = present();
+    const bool isOld = m_position.isDated && caption && !caption->text.isEmpty();
+    const auto earlier = !m_step.isEmpty() ? m_stepPassedAt : isOld ? std::optional(caption->at) : std::nullopt;
+    const bool isAtAnEnd = !caption || caption->isEnd;
+    m_aside->setWords(earlier ? QString(scene::datedCaption().arg(text::clock(*earlier))) : isAtAnEnd ? m_place : QString());
+    m_aside->setVisible(isStory && !showsNotice && !m_aside->text().isEmpty());
 }
 
 void StoryPanel::setPosition(const Position& position)
@@ -220,11 +217,32 @@ void StoryPanel::setStep(const QString& sentence, const QString& reasons, bool i
     tell();
 }
 
+void StoryPanel::setLead(Lead lead)
+{
+    if (std::exchange(m_lead, lead) != lead)
+        tell();
+}
+
+void StoryPanel::setNotice(const QString& words, bool isProblem)
+{
+    m_notice = words;
+    m_isNoticeProblem = isProblem;
+    showTitle();
+}
+
+void StoryPanel::setNarrator(QWidget* narrator)
+{
+    if (std::exchange(m_narrator, narrator) == narrator)
+        return;
+    if (narrator)
+        static_cast<QBoxLayout*>(layout())->addWidget(narrator, 1);
+    fit();
+}
+
 void StoryPanel::setPlace(const QString& place)
 {
-    m_place->setWords(place);
-    m_place->setVisible(!place.isEmpty());
-    m_title->setLines(place.isEmpty() ? 2 : 1);
+    m_place = place;
+    showTitle();
 }
 
 void StoryPanel::setMostHeight(int height)
@@ -237,19 +255,26 @@ void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
 {
     m_hasPrevious = hasPrevious;
     m_onward = onward;
-    measureOnward();
+    measureButtons();
     tell();
 }
 
-// Next has the width of its last text from the start, so that the buttons beside it stay under the pointer.
-void StoryPanel::measureOnward()
+// Each control has the width of its longest text from the start, so that those beside it stay under the pointer.
+void StoryPanel::measureButtons()
 {
+    const auto reserve = [](auto* control, const QStringList& texts, int least) {
+        control->setMinimumWidth(0);
+        for (const QString& words : texts) {
+            control->setText(words); // until tell()
+            least = std::max(least, control->sizeHint().width());
+        }
+        control->setMinimumWidth(least);
+    };
     setKind(m_next, "primary"); // Its bold type is the wider one.
-    m_onwardWidth = 0;
-    for (const QString& words : {m_onward, tr("Show answer")}) {
-        m_next->setText(words); // until tell()
-        m_onwardWidth = std::max(m_onwardWidth, m_next->sizeHint().width());
-    }
+    const bool isCrowded = m_story.isOneQuestion || m_isPresenting;
+    reserve(m_next, {m_onward, tr("Show answer")}, isCrowded ? 0 : static_cast<int>(m_themes.theme().scaled(nextWidth)));
+    reserve(m_handOver, {tr("Take over"), tr("Back to the lesson")}, 0);
+    reserve(m_count, {tr("The end"), tr("%1 of %2", "caption").arg(mostMeasured).arg(mostMeasured)}, 0);
 }
 
 void StoryPanel::setEndings(std::vector<Variant> endings)
@@ -360,23 +385,19 @@ void StoryPanel::tell()
     const bool isLast = m_position.caption + 1 >= static_cast<int>(m_story.captions.size());
     showTitle();
     m_scroll->setVisible(isStory);
-    const bool isOld = m_position.isDated && present() && !present()->text.isEmpty();
-    const auto earlier = !m_step.isEmpty() ? m_stepPassedAt : isOld ? std::optional(present()->at) : std::nullopt;
-    m_count->setText(countWords() + (earlier ? QString("\n" + scene::datedCaption().arg(text::clock(*earlier))) : QString()));
+    m_count->setText(countWords());
     const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
-    m_stops->setVisible(isStory && !m_story.isGuided && !m_story.isOneQuestion);
-    m_play->setVisible(!m_story.isOneQuestion);
+    m_previous->setText(tr("Back"));
+    m_previous->setToolTip(tr("Previous caption"));
+    m_handOver->setText(m_lead == Lead::Lesson ? tr("Take over") : tr("Back to the lesson"));
+    m_handOver->setToolTip(m_lead == Lead::Lesson ? tr("Shows the toolbar and the play bar, so that you can try your own ideas.") : QString());
     m_close->setToolTip(m_story.isOneQuestion ? tr("Stop asking") : tr("End the lesson"));
     m_close->setAccessibleName(m_close->toolTip());
     m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
-    m_next->setMinimumWidth(std::max(m_onwardWidth, m_next->sizeHint().width()));
     m_next->setToolTip(leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
     m_next->setEnabled(!leaves || !m_onward.isEmpty());
-    m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
-    m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
-    m_play->setAccessibleName(m_play->toolTip());
     showBody();
     const bool wasWithheld = std::exchange(m_wasWithheld, withholdsAnswer());
     if (std::exchange(m_wasOpen, hasOpenQuestion()) != hasOpenQuestion() || wasWithheld != m_wasWithheld)
@@ -401,7 +422,7 @@ void StoryPanel::showBody()
     const QString conclusion = m_story.passed ? takeawayWords(m_story) : m_story.failures.join(QLatin1Char('\n'));
     put(m_moral, isOver ? conclusion : QString());
     m_endings->setVisible(isOver && m_endings->layout()->count() > 0);
-    put(m_expected, caption && !isOpen && !m_isPresenting && !m_story.isGuided ? expectedWords(*caption) : QString());
+    put(m_expected, caption && !isOpen && hasUnmetCheck(*caption) ? expectedWords(*caption) : QString());
     const bool hasTask = caption && !isOpen && !caption->task.isEmpty();
     if (const bool isPrimary = !hasTask && !isOpen; isPrimary != (m_next->property("kind").toString() == u"primary"))
         setKind(m_next, isPrimary ? "primary" : "");
@@ -519,11 +540,10 @@ void StoryPanel::fitHead()
     const bool isStory = m_position.place == Place::Story;
     m_previous->setVisible(!m_story.isOneQuestion);
     m_count->setVisible(isStory && !m_story.isOneQuestion);
-    m_back->setVisible(!isStory);
+    m_handOver->setVisible(!isStory || (!m_story.isOneQuestion && !m_isPresenting));
     m_close->setVisible(true);
-    const QMargins margins = layout()->contentsMargins();
-    m_count->setFixedHeight(m_count->fontMetrics().height() + m_count->fontMetrics().lineSpacing());
-    for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
+    const QMargins margins = m_rows->contentsMargins();
+    for (QWidget* each : std::initializer_list<QWidget*>{m_count, m_handOver, m_close}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())
             break;
@@ -531,10 +551,10 @@ void StoryPanel::fitHead()
     }
 }
 
-// As high as the longest caption; under half of the room, and what is longer is scrolled.
+// The window decides the height, and what is longer is scrolled. Only on a projector does it follow the longest caption.
 void StoryPanel::fit()
 {
-    const QMargins margins = layout()->contentsMargins();
+    const QMargins margins = m_rows->contentsMargins();
     const int wide = std::max(120, width() - margins.left() - margins.right() - 12); // the bar that scrolls
     fitHead();
     m_answersWidth = wide - m_body->layout()->contentsMargins().right();
@@ -543,26 +563,29 @@ void StoryPanel::fit()
     const int share = m_story.isOneQuestion ? 34 : 42; // in percent
     const int room = m_mostHeight > 0 ? m_mostHeight - head : parentWidget() ? parentWidget()->height() * share / 100 : QWIDGETSIZE_MAX;
     const bool isBeside = m_story.isOneQuestion && !m_isPresenting; // It fills its panel.
-    m_caption->setFont(m_large);
-    if (isBeside || (!m_isPresenting && heightOfStory(wide) > room)) // smaller, then, rather than line by line
-        m_caption->setFont(m_themes.theme().font(FontRole::BodyStrong));
-    for (QWidget* each : std::initializer_list<QWidget*>{this, m_scroll})
-        each->setSizePolicy(QSizePolicy::Preferred, isBeside ? QSizePolicy::Expanding : QSizePolicy::Maximum);
+    const int usual = static_cast<int>(m_themes.theme().scaled(barHeight)) - head;
+    const QFont heading = m_themes.theme().font(FontRole::Heading), least = m_themes.theme().font(FontRole::BodyStrong);
+    m_caption->setFont(isBeside ? least : m_isPresenting ? heading : enlarged(heading, captionScale));
     // The length of an explanation would give the answer of Ask me away.
-    const int height = m_story.isOneQuestion ? room : std::min(heightOfStory(wide), room);
-    const int line = m_caption->fontMetrics().lineSpacing();
-    m_scroll->setHeights(line, std::max(line, height - (m_task->isHidden() ? 0 : m_task->sizeHint().height() + gap)));
-    Q_EMIT textHeightChanged(height + gap);
+    const int wanted = m_story.isOneQuestion ? room : m_isPresenting ? heightOfStory() : usual;
+    const int height = std::max(m_caption->fontMetrics().lineSpacing(), std::min(wanted, room));
+    for (const QFont& smaller : {heading, least}) { // rather than line by line
+        if (!isBeside && !m_isPresenting && present() && heightOf(*present(), m_answersWidth) > height)
+            m_caption->setFont(smaller);
+    }
+    const bool hasText = m_position.place == Place::Story || m_narrator;
+    const int whole = head + (hasText ? height : 0);
+    setMinimumHeight(isBeside ? 0 : whole);
+    setMaximumHeight(isBeside ? QWIDGETSIZE_MAX : whole);
+    Q_EMIT textHeightChanged(height);
 }
 
 // All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
-int StoryPanel::heightOfStory(int wide) const
+int StoryPanel::heightOfStory() const
 {
-    const int task = m_task->sizeHint().height() + gap;
-    const int endings = m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
     int wanted = 2 * m_caption->fontMetrics().lineSpacing() + (m_story.isGuided ? 0 : 2 * (m_why->fontMetrics().lineSpacing() + gap)); // a step with its checks
     for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
-        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task) + (caption.isEnd ? endings : 0));
+        wanted = std::max(wanted, heightOf(caption, m_answersWidth));
     return wanted;
 }
 
@@ -571,9 +594,11 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
         return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
     };
-    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, detailsOf(caption, m_isPresenting));
+    const int task = caption.task.isEmpty() ? 0 : m_task->sizeHint().height() + gap;
+    const int endings = caption.isEnd && m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
+    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, detailsOf(caption, m_isPresenting)) + task + endings;
     int checks = 0;
-    if (!m_isPresenting && !m_story.isGuided && !caption.expected.empty()) {
+    if (hasUnmetCheck(caption)) {
         QTextDocument list;
         list.setDefaultFont(m_expected->font());
         list.setDocumentMargin(0);
@@ -603,16 +628,10 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
 void StoryPanel::dress()
 {
     const Theme& theme = m_themes.theme();
-    QFont large = theme.font(FontRole::Heading);
-    if (large.pixelSize() > 0)
-        large.setPixelSize(static_cast<int>(large.pixelSize() * captionScale));
-    else
-        large.setPointSizeF(large.pointSizeF() * captionScale);
-    m_large = m_isPresenting ? theme.font(FontRole::Heading) : large;
     m_title->setFont(theme.font(FontRole::SmallStrong));
-    m_place->setFont(theme.font(FontRole::Small));
-    color(m_place, theme.color(ColorRole::TextMuted));
-    m_count->setFont(theme.font(FontRole::SmallStrong));
+    m_aside->setFont(theme.font(FontRole::Small));
+    color(m_aside, theme.color(ColorRole::TextMuted));
+    m_count->setFont(theme.font(FontRole::Small));
     m_why->setFont(theme.font(FontRole::Body));
     m_question->setFont(theme.font(FontRole::BodyStrong));
     m_verdict->setFont(theme.font(FontRole::Body));
@@ -623,26 +642,15 @@ void StoryPanel::dress()
     color(m_question, theme.color(ColorRole::Text));
     color(m_moral, theme.color(ColorRole::Text));
     color(m_expected, theme.color(ColorRole::TextMuted));
-    color(m_title, theme.color(ColorRole::TextMuted));
     color(m_count, theme.color(ColorRole::TextMuted));
-    measureOnward();
-    tell();
-}
-
-void StoryPanel::retranslate()
-{
-    m_previous->setToolTip(tr("Previous caption"));
-    m_previous->setAccessibleName(m_previous->toolTip());
-    m_back->setText(tr("Back to the lesson"));
-    m_stops->setToolTip(tr("Pause at each caption"));
-    m_stops->setAccessibleName(m_stops->toolTip());
+    measureButtons();
     tell();
 }
 
 void StoryPanel::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange)
-        retranslate();
+        dress();
     if (event->type() == QEvent::EnabledChange)
         tell();
     QWidget::changeEvent(event);

@@ -8,6 +8,7 @@
 class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QScrollArea;
 class QToolButton;
 class QVBoxLayout;
 
@@ -18,15 +19,16 @@ class ThemeManager;
 
 namespace ui::scenarios {
 
-// The words of a scenario under the picture: the present caption in large type, the rule behind it, what was expected
-// and whether it came, a question to predict by, and the buttons of a player. It says what the person wants; where the
-// story is, it is told. GUI thread.
+// The bar of a lesson: its title, the present caption in large type, the note behind it, a question to predict by, and
+// Back and Next. It says what the person wants; where the story is, it is told. GUI thread.
 class StoryPanel : public QWidget {
     Q_OBJECT
 
 public:
     // Where the picture is: in the story, in a run that a person has taken elsewhere, or in another branch.
     enum class Place : std::uint8_t { Story, OwnRun, OtherBranch };
+    // Who moves the run. The window has a toolbar and a play bar only for the student.
+    enum class Lead : std::uint8_t { Lesson, Student };
 
     struct Position {
         int caption = -1; // of the story; −1 = before the first
@@ -45,7 +47,11 @@ public:
     void setPosition(const Position& position);
     // It takes the caption's place, unless it is empty. Away from the caption's own moment, the question gives way too.
     void setStep(const QString& sentence, const QString& reasons, bool isAway, std::optional<raft::Time> passedAt = {});
-    void setPlace(const QString& place); // in the course
+    void setLead(Lead lead);
+    // A message of the status line. It takes the title's place while the window hides that line.
+    void setNotice(const QString& words, bool isProblem);
+    void setNarrator(QWidget* narrator); // It takes the place of the captions in the student's own run. Null: none.
+    void setPlace(const QString& place); // in the course; it is shown before the first caption and at the last
     void setMostHeight(int height);      // 0: a share of its parent
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);
@@ -65,8 +71,7 @@ Q_SIGNALS:
     void nextWanted();
     void previousWanted();
     void taskWanted();
-    void playWanted(); // or a pause, where it runs
-    void stopsChanged(bool stops);
+    void takeOverWanted();
     void backToStoryWanted();
     void closeWanted();
     void endingWanted(const QString& variant);
@@ -82,15 +87,11 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    class Body;
-
-    int heightOfStory(int wide) const;
+    int heightOfStory() const;
     int heightOf(const Caption& caption, int wide) const;
-    QToolButton* button(const char* icon, void (StoryPanel::*wanted)());
-    void makeHead(QVBoxLayout* layout);
+    void makeHead();
     void makeBody();
     void showTitle();
-    void retranslate();
     void dress();
     void tell(); // what is true now
     void showBody();
@@ -103,25 +104,28 @@ private:
     void fitAnswers();
     void fitHead();
     void fit();
-    void measureOnward();
+    void measureButtons();
 
     ThemeManager& m_themes;
     Story m_story;
     Position m_position;
+    Lead m_lead = Lead::Lesson;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
     bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_wasWithheld = false, m_isAway = false;
-    QString m_onward, m_step, m_stepReasons;
+    QString m_onward, m_step, m_stepReasons, m_place, m_notice;
+    bool m_isNoticeProblem = false;
     std::optional<raft::Time> m_stepPassedAt;
-    int m_onwardWidth = 0, m_mostHeight = 0;
+    int m_mostHeight = 0;
     int m_answersWidth = 600;
-    QFont m_large; // of the captions, where there is room for it
+    QVBoxLayout* m_rows; // all but the narrator, which has margins of its own
     QHBoxLayout* m_head;
-    ElidedLabel *m_title, *m_place;
+    ElidedLabel *m_title, *m_aside;
     QLabel *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
-    QToolButton *m_previous, *m_play, *m_stops, *m_close;
-    QPushButton *m_next, *m_back, *m_task;
-    Body* m_scroll;
+    QToolButton* m_close;
+    QPushButton *m_handOver, *m_previous, *m_next, *m_task;
+    QScrollArea* m_scroll;
+    QWidget* m_narrator = nullptr;
     QWidget *m_body, *m_answers, *m_endings;
 };
 

@@ -44,6 +44,7 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow&
     : QWidget(makeHost(window))
     , m_host(*parentWidget())
     , m_course(new QPushButton(this))
+    , m_legend(new QToolButton(this))
     , m_elections(new QCheckBox(this))
     , m_caption(new QLabel(tr("Rules"), this))
     , m_rules(new ui::RuleSetBox(this))
@@ -52,6 +53,11 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow&
     row->setContentsMargins(0, 1, 10, 1);
     row->setSpacing(4);
     row->addWidget(m_course);
+    m_legend->setDefaultAction(actions.action(QStringLiteral("view.dock.legend")));
+    m_legend->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    m_legend->setFocusPolicy(Qt::TabFocus);
+    row->addWidget(m_legend);
+    row->addSpacing(switchIndent);
     for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(actions.action(id));
@@ -100,7 +106,8 @@ void ModeBar::connectCourse(ui::ActionRegistry& actions)
     const QAction* course = actions.action(id);
     const QAction* learn = actions.action(QStringLiteral("view.workspace.learn"));
     const auto follow = [this, &actions, id, course, learn] {
-        m_offersCourse = course->isEnabled() && learn->isChecked();
+        m_isInLearn = learn->isChecked();
+        m_offersCourse = course->isEnabled() && m_isInLearn;
         m_course->setText(actions.title(id));
         m_course->setToolTip(course->toolTip());
         fit();
@@ -148,22 +155,31 @@ void ModeBar::setWithheld(bool withheld)
         fit();
 }
 
+void ModeBar::setLessonLeads(bool leads)
+{
+    if (std::exchange(m_lessonLeads, leads) != leads)
+        fit();
+}
+
 void ModeBar::fit()
 {
     constexpr int padding = 22; // of a menu's title
-    int room = m_host.width() - layout()->contentsMargins().right() - switchIndent;
+    int room = m_host.width() - layout()->contentsMargins().right() - 2 * switchIndent;
     for (const QAction* menu : m_host.actions())
         room -= m_host.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
     const auto fits = [&](const QWidget* widget) {
         return (room -= widget->sizeHint().width() + layout()->spacing()) >= 0;
     };
-    // The caption gives way first, then the rule set, which the picture and the Cluster menu have too.
-    setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits)
-               && !m_isWithheld);
-    m_elections->setVisible(m_knowsRules && fits(m_elections));
+    // The caption gives way first, then the legend and the rule set, which the menus have too.
+    QList<QToolButton*> workspaces = findChildren<QToolButton*>(Qt::FindDirectChildrenOnly);
+    workspaces.removeOne(m_legend);
+    setVisible(std::ranges::all_of(workspaces, fits) && !m_isWithheld);
+    const bool offersRules = m_knowsRules && !m_lessonLeads;
+    m_elections->setVisible(offersRules && fits(m_elections));
     m_course->setVisible(m_offersCourse && fits(m_course));
-    m_rules->setVisible(m_knowsRules && fits(m_rules));
-    m_caption->setVisible(m_knowsRules && fits(m_caption));
+    m_rules->setVisible(offersRules && fits(m_rules));
+    m_legend->setVisible(m_isInLearn && fits(m_legend));
+    m_caption->setVisible(offersRules && fits(m_caption));
     if (!isHidden() && width() != sizeHint().width())
         place();
 }

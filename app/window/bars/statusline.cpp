@@ -85,6 +85,7 @@ void StatusLine::say(const QString& words, Message kind)
     m_said = words.section(u'\n', 0, 0); // More lines would make the status bar grow.
     dress();
     show();
+    Q_EMIT messageChanged(m_said, kind == Message::Problem);
     if (words.isEmpty()) {
         m_fade.stop();
         QCoreApplication::instance()->removeEventFilter(this);

@@ -38,6 +38,9 @@ public:
     void setRefusals(const raft::cluster::Refusals& refusals);
     void retranslate();
 
+Q_SIGNALS:
+    void messageChanged(const QString& words, bool isProblem); // by say()
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 

@@ -35,7 +35,7 @@ struct WindowContext {
     Undo& undo;
     Panels& panels;
     ui::ClusterView& picture;
-    QBoxLayout& belowPicture; // between the picture and the headline
+    QBoxLayout& belowPicture; // It ends with the headline.
     QBoxLayout& task;         // of the panel Task, beside the picture
     Comparison& comparison;
     ui::Headline& headline;

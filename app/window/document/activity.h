@@ -18,10 +18,10 @@ struct WantedLayout {
 
     bool isTemporary = false;            // What the user arranges meanwhile ends with the activity.
     std::optional<QStringList> panels{}; // With these, it opens in Learn and shows them there.
-    bool hidesTheRest = false;           // also the toolbar and the status line
+    // Learn then has only those panels, at their default places, and Logs gets half of the width.
+    bool hidesTheRest = false;
     Timeline timeline = Timeline::Always;
-    bool hasLongLogs = false; // They get a wider panel, and the legend's room.
-    bool hasTask = false;     // Its controls are in the panel Task.
+    bool hasTask = false; // Its controls are in the panel Task.
 };
 
 // What the user does with the run. This class itself is a free run. Its subclasses are a lesson, an exercise, the

@@ -76,7 +76,7 @@ DefaultLayout::Shape DefaultLayout::shapeFor(Workspace workspace) const
 
 int DefaultLayout::columnHeight() const
 {
-    return m_window.height() - m_window.centralWidget()->y()
+    return m_window.contentsRect().height() - m_window.centralWidget()->y()
         - (m_window.statusBar()->isHidden() ? 0 : m_window.statusBar()->height());
 }
 
@@ -91,7 +91,7 @@ int DefaultLayout::roomForLesson() const
 {
     const int above = m_context.picture.y();
     return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720)
-        ? roomBesideHalfPicture() - above
+        ? roomBesideHalfPicture() + m_window.contentsMargins().bottom() - above
         : 0;
 }
 
@@ -268,8 +268,11 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {
         docks << right.first();
-        const bool hasLongLogs = m_context.document.activity().wantedLayout().hasLongLogs;
-        widths << (isAnalyze ? share(40, 900) : hasLongLogs ? share(45, 800) : share(33, 620));
+        const bool isLesson =
+            shape.workspace == Workspace::Learn && m_context.document.activity().wantedLayout().hidesTheRest;
+        const bool getsHalf =
+            isLesson && right.contains(m_context.panels.dock("logs")) && openAt(Place::Left, shape).isEmpty();
+        widths << (isAnalyze ? share(40, 900) : getsHalf ? share(47, 1200) : share(33, 620));
     }
 }
 

@@ -47,8 +47,8 @@ protected:
     void leaveEvent(QEvent*) override { fit(); }
     void resizeEvent(QResizeEvent* event) override
     {
+        fit(); // First, because the scroll area keeps its contents within their maximum width.
         QScrollArea::resizeEvent(event);
-        fit();
     }
 
     // Contents that shrink would scroll back or lose the scroll bar, so they keep their height under the pointer.

@@ -105,18 +105,6 @@ void Presenter::showPanels()
         QTimer::singleShot(after, this, &Presenter::giveRoom);
 }
 
-void Presenter::placeCaptions()
-{
-    int height = 0;
-    for (QWidget* caption : m_stage.captions) {
-        if (!m_isOn || caption->isHidden())
-            continue;
-        height = caption->hasHeightForWidth() ? caption->heightForWidth(m_window.width()) : caption->sizeHint().height();
-        caption->setGeometry(0, m_window.height() - height, m_window.width(), height);
-    }
-    m_window.setContentsMargins(0, 0, 0, height);
-}
-
 void Presenter::leave()
 {
     if (!m_isOn)
@@ -127,12 +115,11 @@ void Presenter::leave()
     delete m_hint;
     setBlack(false);
     m_themes.setFontScale(m_fontScale);
-    for (auto home = m_stage.homes.begin(); QWidget* caption : m_stage.captions) {
+    for (QWidget* caption : m_stage.captions) {
         const bool isShown = !caption->isHidden();
-        (*home++)->addWidget(caption);
+        m_stage.home->addWidget(caption);
         caption->setVisible(isShown);
     }
-    placeCaptions();
     m_window.setWindowState(m_windowState);
     if (!m_window.isFullScreen() && !m_window.isMaximized())
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
@@ -195,7 +182,6 @@ void Presenter::giveRoom()
 
 void Presenter::place()
 {
-    placeCaptions();
     if (m_hint) {
         m_hint->adjustSize();
         const int gap = m_themes.theme().pixels(ui::SizeRole::Gap);
@@ -268,8 +254,6 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event)
             QTimer::singleShot(0, this, &Presenter::giveRoom); // after the layout
         });
     }
-    if (event->type() == QEvent::LayoutRequest && watched == &m_window)
-        placeCaptions();
     if (m_black && watched == m_black.data() && event->type() == QEvent::MouseButtonPress) {
         setBlack(false);
         return true;

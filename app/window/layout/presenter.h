@@ -32,8 +32,8 @@ public:
         std::vector<QDockWidget*> stays; // those that are seen
         QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
-        std::vector<QWidget*> captions{}; // the visible one spans the bottom of the screen
-        std::vector<QBoxLayout*> homes{}; // where they are otherwise
+        std::vector<QWidget*> captions{}; // They become children of the window, which the Footer places.
+        QBoxLayout* home = nullptr;       // where they are otherwise
         QDockWidget* logs = nullptr;
         std::function<QSize()> logsRoom{}; // what their rows and columns need
         std::function<void()> blanked{};
@@ -62,7 +62,6 @@ private:
     bool listens(const QObject* watched) const; // else the key means something else: in a line, in a dialog
     void perform(Deed deed);
     void showPanels();
-    void placeCaptions();
     void giveRoom(); // to the panels that stay: large type needs more of it
     void place();
     void scaleType(QSize screen);

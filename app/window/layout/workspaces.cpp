@@ -97,7 +97,7 @@ void Workspaces::declareWorkspaces()
             .does([this, workspace] { showWorkspace(workspace); });
     };
     add(Workspace::Learn, Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Learn"),
-        QT_TRANSLATE_NOOP("app::actions", "Shows a large picture with the logs and a legend."));
+        QT_TRANSLATE_NOOP("app::actions", "Shows a large picture with the logs."));
     add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
         QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
     add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
@@ -142,6 +142,14 @@ void Workspaces::setAsking(bool isAsking)
 {
     if (std::exchange(m_isAsking, isAsking) != isAsking && m_mode != Mode::Presenting)
         updateTask();
+}
+
+void Workspaces::setLessonLeads(bool leads)
+{
+    if (std::exchange(m_lessonLeads, leads) == leads)
+        return;
+    updateBars();
+    m_fitSoon.start();
 }
 
 Workspace Workspaces::shownWorkspace() const
@@ -249,21 +257,18 @@ void Workspaces::arrange()
     const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
     m_context.picture
         .setFocus(); // A panel that is hidden with the focus in it would scroll to its next field.
-    m_window.menuWidget()->setHidden(isPresenting);
-    m_window.statusBar()->setHidden(isPresenting || hidesTheRest);
+    updateBars();
     Q_EMIT shown(shownWorkspace());
     updateTimeline();
     if (!isPresenting) {
-        apply(m_inActivity.value_or(m_layouts[shownWorkspace()]));
+        apply(m_inActivity.value_or(hidesTheRest ? Layout() : m_layouts[shownWorkspace()]));
         const QStringList wanted =
             isInLearn && !m_inActivity ? m_wanted.panels.value_or(QStringList()) : QStringList();
         for (const Panels::Panel& panel : m_context.panels.all()) {
+            const bool isTimeline = panel.dock == m_context.panels.dock("time");
             if (m_mode == Mode::Comparing && !panel.dock->isFloating()) // Two pictures need the whole width.
-                panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
-            else if (!m_inActivity
-                     && (hidesTheRest
-                         || (isInLearn && m_wanted.hasLongLogs
-                             && panel.dock == m_context.panels.dock("legend"))))
+                panel.dock->setVisible(isTimeline);
+            else if (hidesTheRest && !m_inActivity && !isTimeline)
                 panel.dock->hide();
         }
         // Of panels that share a place, the first ends up in front.
@@ -274,7 +279,7 @@ void Workspaces::arrange()
         if (m_window.size() == m_sizeAfterPresenting)
             m_sizeAfterPresenting = {};
     }
-    m_toolbar.setHidden(isPresenting || hidesTheRest);
+    updateBars(); // A stored layout has a say about the toolbar too.
     updateTimeline();
     finishPendingLayouts();
     fit();
@@ -328,6 +333,14 @@ void Workspaces::updateTask()
     m_fitSoon.start();
 }
 
+void Workspaces::updateBars()
+{
+    const bool isPresenting = m_mode == Mode::Presenting;
+    m_window.menuWidget()->setHidden(isPresenting);
+    m_toolbar.setHidden(isPresenting || m_lessonLeads);
+    m_window.statusBar()->setHidden(isPresenting || m_lessonLeads);
+}
+
 // Nothing that happens in a run brings the timeline up, because that would move the nodes.
 void Workspaces::updateTimeline()
 {
@@ -335,7 +348,7 @@ void Workspaces::updateTimeline()
     const bool isInLearn = shownWorkspace() == Workspace::Learn;
     const bool isNamed = !isInLearn || m_wanted.panels.value_or(QStringList()).contains(u"time");
     const bool isWanted = m_wanted.timeline == IfThereIsRoom
-        ? m_default.hasRoomForTimeline(isNamed)
+        ? (isNamed || !m_lessonLeads) && m_default.hasRoomForTimeline(isNamed)
         : isNamed || (m_wanted.timeline == Always && !m_isTouring);
     const bool isShown =
         isWanted || m_needsTimeline || shownWorkspace() == Workspace::Analyze || m_mode == Mode::Presenting;

@@ -41,6 +41,7 @@ public:
     void reset();
     void setTouring(bool isTouring); // The tour has the room of the timeline.
     void setAsking(bool isAsking);   // Ask me is on.
+    void setLessonLeads(bool leads); // The window then has no toolbar and no play bar.
 
 Q_SIGNALS:
     void shown(app::Workspace workspace);
@@ -66,6 +67,7 @@ private:
     void writeSettings();
     void arrange();
     void apply(const Layout& layout);
+    void updateBars();
     void updateTimeline();
     void updateTask();
     void fit();
@@ -91,6 +93,7 @@ private:
     bool m_needsTimeline = false;             // The user has opened it during this activity.
     bool m_isTouring = false;
     bool m_isAsking = false;
+    bool m_lessonLeads = false;
     QDockWidget* m_behindTask = nullptr; // the tab that was in front before
 };
 

@@ -92,7 +92,7 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     grid->addWidget(m_output, 2, 0, 1, 3);
     grid->setColumnStretch(0, 1);
     m_bar->hide();
-    context.belowPicture.addWidget(m_bar);
+    context.belowPicture.insertWidget(0, m_bar);
 
     connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
     connect(m_choice, &QComboBox::activated, this, [this](int row) {

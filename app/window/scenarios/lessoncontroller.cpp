@@ -3,6 +3,7 @@
 
 #include "app/window/common/actionbuilder.h"
 #include "app/window/document/comparison.h"
+#include "app/window/layout/footer.h"
 #include "app/window/layout/panels.h"
 #include "app/window/layout/presenter.h"
 #include "app/window/scenarios/exerciseplayer.h"
@@ -24,6 +25,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QBoxLayout>
 #include <QDockWidget>
 #include <QMessageBox>
 
@@ -86,6 +88,7 @@ LessonController::LessonController(const WindowContext& context)
         });
     connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::questionChanged, this,
             &LessonController::toolbarChanged);
+    connect(m_lesson, &LessonPlayer::leadChanged, this, &LessonController::toolbarChanged);
     connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
     connect(this, &LessonController::changed, this, &LessonController::toolbarChanged);
     connect(m_quiz, &QuizPlayer::changed, this, &LessonController::showBars);
@@ -104,6 +107,8 @@ LessonController::LessonController(const WindowContext& context)
         play(run, {}, Entry::AtParting);
     });
     connect(harm, &HarmCheck::lessonWanted, this, [this](raft::Rule rule) { openLesson(rule, true); });
+    new Footer(context.window,
+               {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()}, this);
     makePresenter();
     declarePlayingActions();
     declareAuthoringActions();
@@ -157,8 +162,8 @@ void LessonController::makePresenter()
         if (m_context.session.isOnWay())
             m_context.session.pause();
     };
-    stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
-    stage.homes = {&m_context.belowPicture, &m_context.task, &m_context.task, &m_context.task};
+    stage.captions = {&m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
+    stage.home = &m_context.task;
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
@@ -254,6 +259,11 @@ void LessonController::declarePlayingActions()
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Left)})
         .unless(needsLesson)
         .does([this] { m_lesson->previous(); });
+    menu.action("scenario.pauses", "hand-stop")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Pause at each caption"))
+        .checkedIf([this] { return m_lesson->teller().stopsAtCaptions(); })
+        .unless(needsLesson)
+        .does([this] { m_lesson->teller().setStopsAtCaptions(!m_lesson->teller().stopsAtCaptions()); });
     menu.action("lessons.handIn", "send")
         .words(QT_TRANSLATE_NOOP("app::actions", "Hand in…"),
                QT_TRANSLATE_NOOP("app::actions", "Saves your moves and answers as a file for your lecturer."))
@@ -322,6 +332,10 @@ bool LessonController::isPresenting() const
 {
     return m_presenter->isOn();
 }
+bool LessonController::lessonLeads() const
+{
+    return m_lesson->teller().isOn() && m_lesson->lead() == LessonPlayer::Lead::Lesson;
+}
 bool LessonController::isGuided() const
 {
     return m_lesson->teller().story().isGuided;
@@ -387,6 +401,10 @@ void LessonController::showBars()
         m_quiz->isShown() || (m_quiz->isOn() && !isPresenting() && !m_exercise->isOn() && !edits);
     if (!tellsLesson)
         m_context.headline.setHeight(0);
+    const bool narratesInBar = narrates && tellsLesson;
+    m_lesson->panel().setNarrator(narratesInBar ? &m_context.headline : nullptr);
+    if (!narratesInBar && m_context.belowPicture.indexOf(&m_context.headline) < 0)
+        m_context.belowPicture.addWidget(&m_context.headline);
     m_lesson->panel().setEnabled(!m_quiz->isShown());
     const std::array<std::pair<QWidget*, bool>, 5> bars{{{&m_context.headline, narrates},
                                                          {&m_lesson->panel(), tellsLesson && !asksClass},

@@ -56,6 +56,7 @@ public:
     const raft::scenario::Scenario* playing() const; // null if no lesson or exercise is on
     bool isOn() const;
     bool isPresenting() const;
+    bool lessonLeads() const;                   // The student has not taken over.
     bool isGuided() const;                      // a part of the Introduction
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
     bool withholdsAnswer() const;               // also on the way to a question
@@ -71,7 +72,7 @@ public:
 
 Q_SIGNALS:
     void changed();            // isOn() or isPresenting()
-    void toolbarChanged();     // anything about questions, exerciseCommands() or isGuided()
+    void toolbarChanged();     // anything about questions, exerciseCommands(), lessonLeads() or isGuided()
     void introductionClosed(); // Another cluster should replace it, because its own is of no further use.
 
 private:

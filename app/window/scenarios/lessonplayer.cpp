@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessonplayer.h"
 
+#include "app/window/document/comparison.h"
 #include "app/window/document/document.h"
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/lessonlogs.h"
@@ -10,10 +11,10 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/practice.h"
+#include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
-#include <QBoxLayout>
 #include <QMainWindow>
 
 #include <algorithm>
@@ -26,24 +27,35 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     : QObject(parent)
     , m_context(context)
     , m_teller(context.session, this)
-    , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
+    , m_panel(new StoryPanel(context.themes, &context.window))
 {
     context.document.addKind(QStringLiteral("lesson"), *this);
     m_panel->hide();
-    context.belowPicture.addWidget(m_panel);
     connect(m_panel, &StoryPanel::nextWanted, this, &LessonPlayer::next);
     connect(m_panel, &StoryPanel::previousWanted, this, &LessonPlayer::previous);
     connect(m_panel, &StoryPanel::judged, this, &LessonPlayer::answered);
     connect(m_panel, &StoryPanel::taskWanted, this, &LessonPlayer::turn);
     connect(&context.session, &ui::Session::refreshed, this, &LessonPlayer::showStep);
     connect(&context.session, &ui::Session::transportChanged, this, &LessonPlayer::showStep);
-    connect(m_panel, &StoryPanel::playWanted, &m_teller, &StoryTeller::togglePlay);
-    connect(m_panel, &StoryPanel::stopsChanged, &m_teller, &StoryTeller::setStopsAtCaptions);
-    connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] { resume(0); });
+    connect(m_panel, &StoryPanel::takeOverWanted, this, [this] { setLead(Lead::Student); });
+    connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] {
+        resume(0);
+        setLead(Lead::Lesson);
+    });
+    // The lesson moves the clock too, so only the action tells that the student did it.
+    connect(&context.actions, &ui::ActionRegistry::triggered, this, [this](const QString& id) {
+        if (id.startsWith(u"run."))
+            setLead(Lead::Student);
+    });
+    connect(&context.comparison, &Comparison::changed, this, [this] {
+        if (m_context.comparison.isOn())
+            setLead(Lead::Student);
+    });
     connect(&m_teller, &StoryTeller::moved, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::begun, this, [this] {
         m_panel->setStory(m_teller.story());
+        setLead(m_context.comparison.isOn() ? Lead::Student : Lead::Lesson);
         showSpotlight();
     });
     connect(m_panel, &StoryPanel::questionChanged, this, &LessonPlayer::showSpotlight);
@@ -70,17 +82,24 @@ void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player,
                          ui::branches::BranchId branch, std::optional<int> continuesAt)
 {
     m_branch = branch;
-    constexpr raft::Index longLog(8); // The usual panel has no room for so many cells with their marks.
-    m_hasLongLogs =
-        player->expectedRun() && LogExtent::of(player->expectedRun(), player->moments()).last >= longLog;
     m_teller.begin(std::move(player), m_context.keeper.labOf(branch), continuesAt);
+}
+
+// The lesson cannot lead in a run that its captions do not describe.
+void LessonPlayer::setLead(Lead lead)
+{
+    if (m_teller.position().place != StoryPanel::Place::Story)
+        lead = Lead::Student;
+    if (std::exchange(m_lead, lead) == lead)
+        return;
+    m_panel->setLead(lead);
+    Q_EMIT leadChanged();
 }
 
 WantedLayout LessonPlayer::wantedLayout() const
 {
     WantedLayout wanted = layoutOf(m_teller.player()->scenario(), WantedLayout::Timeline::IfThereIsRoom);
-    wanted.hidesTheRest = m_teller.story().isGuided; // A beginner has not met those words yet.
-    wanted.hasLongLogs = m_hasLongLogs && wanted.panels.value_or(QStringList()).contains(u"logs");
+    wanted.hidesTheRest = true;
     return wanted;
 }
 
@@ -182,6 +201,7 @@ void LessonPlayer::showPosition()
     const StoryTeller::Position position = m_teller.position();
     const bool isAtCaption = position.place == StoryPanel::Place::Story && position.caption >= 0;
     m_panel->setPosition(position);
+    setLead(m_lead); // The place may have changed.
     showSpotlight();
     if (isAtCaption)
         Q_EMIT reached(position.caption);
@@ -211,8 +231,10 @@ bool LessonPlayer::returnTo(ui::branches::BranchId branch)
 void LessonPlayer::next()
 {
     const StoryTeller::Position position = m_teller.position();
-    if (position.place != StoryPanel::Place::Story)
-        return resume(1);
+    if (position.place != StoryPanel::Place::Story) {
+        resume(1);
+        return setLead(Lead::Lesson);
+    }
     if (!m_context.session.isOnWay() && m_panel->revealAnswer()) {
         Q_EMIT answered(false);
         return;
@@ -225,6 +247,7 @@ void LessonPlayer::next()
 
 void LessonPlayer::turn()
 {
+    setLead(Lead::Lesson);
     m_context.themes.theme().reducedMotion() ? m_teller.next() : m_teller.playToNext();
 }
 
@@ -245,8 +268,11 @@ void LessonPlayer::showStep()
 void LessonPlayer::previous()
 {
     const StoryTeller::Position position = m_teller.position();
-    if (position.place != StoryPanel::Place::Story)
-        return resume(0);
+    if (position.place != StoryPanel::Place::Story) {
+        resume(0);
+        return setLead(Lead::Lesson);
+    }
+    setLead(Lead::Lesson);
     const std::uint64_t before = m_context.session.state().n;
     m_teller.previous();
     if (position == m_teller.position() && before == m_context.session.state().n)

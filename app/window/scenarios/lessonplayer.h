@@ -14,6 +14,8 @@ class LessonPlayer : public QObject, public Activity {
     Q_OBJECT
 
 public:
+    using Lead = ui::scenarios::StoryPanel::Lead;
+
     LessonPlayer(const WindowContext& context, QObject* parent);
     ~LessonPlayer() override;
 
@@ -32,12 +34,16 @@ public:
 
     [[nodiscard]] Footage footage() const; // of the run that is shown, while a lesson is on
 
+    // The student leads from a command or a click on Take over, until a click on Back, Next or Back to the lesson.
+    [[nodiscard]] Lead lead() const { return m_lead; }
+
     void next(); // reveals the answer to an open question first
     void previous();
     bool returnTo(ui::branches::BranchId branch);
     bool takeTurn(const std::vector<raft::cluster::Command>& commands); // true if the caption asked for them
 
 Q_SIGNALS:
+    void leadChanged();
     void reached(int caption);
     void completed();
     void answered(bool isRight); // the first try at a question; Show answer is a wrong one
@@ -45,6 +51,7 @@ Q_SIGNALS:
     void previousLessonWanted();
 
 private:
+    void setLead(Lead lead);
     void showPosition();
     void showSpotlight();
     void showStep();
@@ -58,7 +65,7 @@ private:
     ui::scenarios::StoryPanel* m_panel;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
-    bool m_hasLongLogs = false;
+    Lead m_lead = Lead::Lesson;
 };
 
 } // namespace app

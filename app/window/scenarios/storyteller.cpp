@@ -291,12 +291,6 @@ void StoryTeller::goBack()
         goTo(captionNow());
 }
 
-void StoryTeller::togglePlay()
-{
-    m_wanted = -1;
-    m_session.togglePlay();
-}
-
 // What has happened so far was played to its end, and the Lab stands there: it goes on.
 void StoryTeller::playOn()
 {

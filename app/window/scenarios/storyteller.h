@@ -39,13 +39,13 @@ public:
     const raft::scenario::ScenarioPlayer* player() const { return m_player.get(); }
     Position position() const;
 
+    bool stopsAtCaptions() const { return m_stops; }
     void setStopsAtCaptions(bool stops) { m_stops = stops; }
     void next();     // straight to the next caption, as fast as possible
     void playToNext(); // so that the steps can be followed; on the way there, it skips the rest
     void skipTo(int caption); // −1: the beginning
     void previous();
     void goBack();   // to the last caption that came, or to the beginning
-    void togglePlay();
 
 Q_SIGNALS:
     void begun();

@@ -261,7 +261,7 @@ private Q_SLOTS:
             // A frame can pass the caption, and end where the Lab waits. The teller goes back after that frame.
             QTRY_VERIFY(!theatre.session.isRunning() && theatre.shown() == theatre.placeOf(i));
             QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
-            theatre.teller.togglePlay();
+            theatre.session.togglePlay();
         }
         // Behind the end the cluster lives on.
         QTRY_VERIFY(theatre.shown() > theatre.placeOf(captions - 1));

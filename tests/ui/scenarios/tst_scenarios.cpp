@@ -37,7 +37,7 @@ Story story()
     story.title = "Figure 8";
     story.captions = {
         {10, raft::Time(100), "First.", "Why first.", std::nullopt, {{"S1 leads", true, {}}, {"S2 is <up>", false, "S2: down"}}, false},
-        {20, raft::Time(200), "Second.", {}, Question{"Is it committed?", {"Yes", "No"}, 1, "Its term is old."}, {{"commit 0", true, {}}}, false},
+        {20, raft::Time(200), "Second.", {}, Question{"Is it committed?", {"Yes", "No"}, 1, "Its term is old."}, {{"commit 0", false, {}}}, false},
         {30, raft::Time(300), {}, {}, std::nullopt, {}, true},
     };
     story.words = 2;
@@ -290,7 +290,7 @@ private Q_SLOTS:
         QCOMPARE((*chosen)->text(), QString("Ohne die Regel"));
     }
 
-    void thePanelShowsTheCaptionItsRuleAndWhatWasExpected()
+    void thePanelShowsTheCaptionItsRuleAndWhatWentWrong()
     {
         ui::ThemeManager themes;
         StoryPanel panel(themes);
@@ -303,6 +303,10 @@ private Q_SLOTS:
         QVERIFY(shows(panel, "S1 leads"));
         QVERIFY(shows(panel, "S2 is &lt;up&gt;")); // a file's words are no markup
         QVERIFY(shows(panel, "S2: down"));
+        Story asExpected = story();
+        asExpected.captions[0].expected.pop_back();
+        panel.retell(asExpected);
+        QVERIFY(!shows(panel, "S1 leads"));
         panel.setPosition({2, false, StoryPanel::Place::Story});
         QVERIFY(shows(panel, "The end"));
         QVERIFY(!buttonNamed(panel, "Next")->isEnabled());
@@ -368,7 +372,7 @@ private Q_SLOTS:
         };
         ui::ThemeManager themes;
         StoryPanel panel(themes);
-        panel.setStory({text, text, {{1, {}, text, text, Question{text, {text, "No"}, 0, text}, {{text, true, {}}}, true}}, 1, true, {}, text});
+        panel.setStory({text, text, {{1, {}, text, text, Question{text, {text, "No"}, 0, text}, {{text, false, {}}}, true}}, 1, true, {}, text});
         panel.setPosition({0, false, StoryPanel::Place::Story});
         QVERIFY(buttonNamed(panel, onButton));
         buttonNamed(panel, onButton)->click();
@@ -423,53 +427,6 @@ private Q_SLOTS:
         QTRY_COMPARE((*found)->text(), sentence);
     }
 
-    // What it does not need belongs to the picture above.
-    void thePanelKeepsTheHeightThatItsLongestCaptionNeeds()
-    {
-        ui::ThemeManager themes;
-        QWidget window;
-        window.resize(900, 900);
-        StoryPanel panel(themes, &window);
-        Story told = story();
-        told.captions[0].expected.clear();
-        told.captions[1].why = QStringLiteral("A long reason that goes on and on. ").repeated(12);
-        panel.setStory(told);
-        panel.resize(900, 100);
-        window.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&window));
-        panel.setPosition({0, false, StoryPanel::Place::Story});
-        const int low = panel.sizeHint().height();
-        panel.setPosition({1, false, StoryPanel::Place::Story});
-        const int high = panel.sizeHint().height();
-        QCOMPARE(high, low);
-        QVERIFY(high < 900 / 3 + 80);
-        told.captions[1].why.clear();
-        panel.setStory(told);
-        panel.setPosition({0, false, StoryPanel::Place::Story});
-        QVERIFY(panel.sizeHint().height() < high);
-    }
-
-    void theButtonsStayInPlaceAtTheLastCaption()
-    {
-        ui::ThemeManager themes;
-        StoryPanel panel(themes);
-        panel.setStory(story());
-        panel.setNeighbors(false, QStringLiteral("Back to the question"));
-        panel.resize(900, 200);
-        panel.show();
-        const auto placesAt = [&panel](int caption) {
-            panel.setPosition({caption, false, StoryPanel::Place::Story});
-            panel.layout()->activate();
-            QList<int> places;
-            for (const QToolButton* button : panel.findChildren<QToolButton*>())
-                places << button->x();
-            return places;
-        };
-        const QList<int> first = placesAt(0);
-        QCOMPARE(placesAt(2), first);
-        QVERIFY(buttonNamed(panel, QStringLiteral("Back to the question")));
-    }
-
     void aRunOfOnesOwnIsNotCalledTheScenario()
     {
         ui::ThemeManager themes;
@@ -477,6 +434,7 @@ private Q_SLOTS:
         panel.setStory(story());
         QSignalSpy back(&panel, &StoryPanel::backToStoryWanted);
         panel.setPosition({1, false, StoryPanel::Place::OtherBranch});
+        panel.setLead(StoryPanel::Lead::Student);
         QVERIFY(!shows(panel, "Second."));
         QVERIFY(buttonNamed(panel, "Next")->isVisibleTo(&panel) && buttonNamed(panel, "Next")->isEnabled());
         buttonNamed(panel, "Back to the lesson")->click();

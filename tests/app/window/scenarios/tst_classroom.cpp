@@ -176,7 +176,7 @@ private Q_SLOTS:
             PATIENTLY(room.teller.story().title != story.title);
         }
         QCOMPARE(room.teller.story().title, "Two candidates at once"); // the next one on the path
-        QVERIFY(room.hasPanel("logs") && room.hasPanel("legend"));
+        QVERIFY(room.hasPanel("logs") && !room.hasPanel("legend"));
         const auto isDoneInChapter = [](const auto& offer) { return offer.isDone && offer.minutes == 0; };
         QCOMPARE(std::ranges::count_if(app::Syllabus().offers(), isDoneInChapter), 6);
     }
@@ -663,6 +663,7 @@ private Q_SLOTS:
     {
         Classroom room;
         QVERIFY(room.window.startLab({}, {1.0, true, {}}));
+        QVERIFY(room.choose("view.dock.legend"));
         const auto* legend = room.window.findChild<QDockWidget*>("legend");
         PATIENTLY(legend->isVisible() && room.session.state().nodes.size() == 5);
         QTest::qWait(100);

@@ -11,7 +11,11 @@
 #include "tests/support/testclass.h"
 #include "ui/scenarios/exercisepanel.h"
 
+#include <QCheckBox>
+#include <QDockWidget>
 #include <QScrollArea>
+#include <QStatusBar>
+#include <QToolBar>
 
 namespace tst_lessonroom {
 
@@ -44,6 +48,27 @@ class LessonRoomTest : public QObject {
                 names << practiceFile(*lesson, seed);
         }
         return names;
+    }
+
+    static QList<QRect> placesOfBackAndNext(const Room& room)
+    {
+        QList<QRect> places;
+        for (const char* name : {"previous", "next"}) {
+            const auto* button = room.story.findChild<QPushButton*>(name);
+            places << QRect(button->mapTo(&room.window, QPoint()),
+                            button->visibleRegion().boundingRect().size());
+        }
+        return places;
+    }
+
+    // Of the toolbar, the play bar and the switch "Elections by hand".
+    static int countControls(const Room& room)
+    {
+        settle();
+        const QList<QWidget*> controls{room.window.findChild<QToolBar*>("topToolBar"),
+                                       room.window.statusBar(),
+                                       room.window.findChild<QCheckBox*>("electionsByHand")};
+        return static_cast<int>(std::ranges::count_if(controls, &QWidget::isVisible));
     }
 
     // The texts of the story that would have to be scrolled to, except those that `mayHide`.
@@ -91,6 +116,8 @@ class LessonRoomTest : public QObject {
         QStringList problems;
         for (const QSize size : {QSize(1024, 700), QSize(1280, 720), QSize(1366, 768)}) {
             room.window.resize(size);
+            QVERIFY(room.open("00-intro-1-one-server"));
+            const QList<QRect> backAndNext = placesOfBackAndNext(room);
             const qsizetype stride = testclass::sample(45, 9, 1);
             for (qsizetype k = first++ % stride; k < names.size(); k += stride) {
                 const QString& name = names[k];
@@ -100,6 +127,8 @@ class LessonRoomTest : public QObject {
                 const auto captions = room.teller.story().captions;
                 for (std::size_t i = 0; i < captions.size(); ++i) {
                     QVERIFY2(room.goTo(i), qPrintable(QStringLiteral("%1, caption %2").arg(name).arg(i + 1)));
+                    QCOMPARE(placesOfBackAndNext(room), backAndNext);
+                    QCOMPARE(countControls(room), 0);
                     for (const QString& problem : problemsOf(room, captions[i], places))
                         problems << QStringLiteral("%1, caption %2, at %3: %4")
                                         .arg(name, QString::number(i + 1), QString::number(size.width()),
@@ -216,6 +245,8 @@ private Q_SLOTS:
              {"e02-back-in-service", "e16-vote-blindly", "e25-find-figure-8", "09-figure-8"}) {
             QVERIFY(room.open(name) && room.window.actions().trigger(workspace));
             const auto exercise = room.lessons.playing()->exercise;
+            if (!exercise)
+                Q_EMIT room.story.takeOverWanted();
             Watch watch{room, problems};
             watch.after(name);
             if (!exercise) {
@@ -236,6 +267,57 @@ private Q_SLOTS:
             }
         }
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+    }
+
+    void theStudentTakesOverAndHandsBack()
+    {
+        Room room;
+        QVERIFY(room.open("09-figure-8") && room.goTo(0));
+        const QList<QRect> backAndNext = placesOfBackAndNext(room);
+        const QList<std::pair<QString, QString>> rounds{{{}, "Back to the lesson"},
+                                                        {"run.step", "Next"},
+                                                        {"cluster.append", "Back to the lesson"},
+                                                        {"cluster.append", "Next"}};
+        for (const auto& [action, wayBack] : rounds) {
+            QCOMPARE(countControls(room), 0);
+            if (action.isEmpty())
+                room.button("Take over")->click();
+            else
+                QVERIFY(room.window.actions().trigger(action));
+            QVERIFY(eventually([&] { return countControls(room) == 3; }));
+            QCOMPARE(placesOfBackAndNext(room), backAndNext);
+            room.button(wayBack)->click();
+            QVERIFY(room.lessons.lessonLeads() && room.goTo(0));
+            QCOMPARE(placesOfBackAndNext(room), backAndNext);
+        }
+        QVERIFY(room.window.actions().trigger("cluster.append")
+                && eventually([&] { return room.shows("on your own"); }));
+        QVERIFY(room.window.actions().trigger("scenario.end"));
+        QCOMPARE(countControls(room), 3);
+        QCOMPARE(room.window.contentsRect(), room.window.rect());
+        QVERIFY(room.window.centralWidget()->findChild<QWidget*>("headline")->isVisible());
+    }
+
+    void theBarShowsARefusalWhileTheLessonLeads()
+    {
+        Room room;
+        QVERIFY(room.open("09-figure-8") && room.goTo(0) && !room.window.actions().trigger("lessons.handIn"));
+        QVERIFY(room.shows("No exercise is open.") && room.lessons.lessonLeads());
+    }
+
+    void logsGetHalfOfTheWindowWhateverTheUsersLayout()
+    {
+        Room room;
+        const auto* legend = room.window.findChild<QDockWidget*>("legend");
+        auto* logs = room.window.findChild<QDockWidget*>("logs");
+        QVERIFY(legend->isHidden() && room.window.actions().trigger("view.dock.legend"));
+        room.window.addDockWidget(Qt::LeftDockWidgetArea, logs);
+        QVERIFY(room.open("09-figure-8") && room.goTo(0));
+        QVERIFY(legend->isHidden() && logs->width() > room.window.width() * 45 / 100);
+        QVERIFY(logs->height() >= room.picture.height());
+        QCOMPARE(room.story.width(), room.window.width());
+        QVERIFY(room.window.actions().trigger("scenario.end") && legend->isVisible());
+        QCOMPARE(room.window.dockWidgetArea(logs), Qt::LeftDockWidgetArea);
     }
 
     void nextPlaysTheWayAndASecondPressSkipsIt()

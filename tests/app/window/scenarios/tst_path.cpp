@@ -76,8 +76,8 @@ private Q_SLOTS:
                 QVERIFY(opensWith(*room, "Continue lesson 3.10"));
                 QVERIFY(eventually([&] { return room->shows(left.why); }));
             }
-            QVERIFY(room->shows(QStringLiteral("%1 of 16 on the path").arg(stop)));
             QVERIFY(finish(*room, numbers.last() != "3.5"));
+            QVERIFY(room->shows(QStringLiteral("%1 of 16 on the path").arg(stop)));
             QVERIFY(numbers.last() != "2.2" || room->button("Again with Ask me") != nullptr);
         }
         QVERIFY(room->button("End of the path") != nullptr);

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject>
+
+#include <vector>
+
+class QWidget;
+
+namespace app {
+
+// Lays a bar across the bottom of the window, below the panels and the play bar, so that none of those can move it.
+class Footer : public QObject {
+public:
+    // It places the one of `bars` that is a visible child of the window itself.
+    Footer(QWidget& window, std::vector<QWidget*> bars, QObject* parent);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QWidget& m_window;
+    std::vector<QWidget*> m_bars;
+};
+
+} // namespace app
