@@ -106,7 +106,7 @@ void StoryPanel::makeHead()
     m_aside->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_count->setAlignment(Qt::AlignCenter);
     m_handOver = new QPushButton(this);
-    setKind(m_handOver, "quiet");
+    setKind(m_handOver, "link");
     connect(m_handOver, &QPushButton::clicked, this, [this] { Q_EMIT m_lead == Lead::Lesson ? takeOverWanted() : backToStoryWanted(); });
     m_previous = new QPushButton(this);
     m_previous->setObjectName(QStringLiteral("previous"));
@@ -125,6 +125,7 @@ void StoryPanel::makeHead()
     m_head->addWidget(m_title, 1);
     for (QWidget* each : std::initializer_list<QWidget*>{m_aside, m_handOver, m_count, m_previous, m_next, m_close})
         m_head->addWidget(each);
+    m_head->setAlignment(Qt::AlignTop); // whatever stands below it
     m_rows->addLayout(m_head);
 }
 
@@ -539,7 +540,7 @@ void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
     m_previous->setVisible(!m_story.isOneQuestion);
-    m_count->setVisible(isStory && !m_story.isOneQuestion);
+    m_count->setVisible(!m_story.isOneQuestion);
     m_handOver->setVisible(!isStory || (!m_story.isOneQuestion && !m_isPresenting));
     m_close->setVisible(true);
     const QMargins margins = m_rows->contentsMargins();
@@ -569,8 +570,11 @@ void StoryPanel::fit()
     // The length of an explanation would give the answer of Ask me away.
     const int wanted = m_story.isOneQuestion ? room : m_isPresenting ? heightOfStory() : usual;
     const int height = std::max(m_caption->fontMetrics().lineSpacing(), std::min(wanted, room));
+    Caption shown = present() && (m_step.isEmpty() || hasOpenQuestion()) ? *present() : Caption();
+    shown.text = m_caption->text();
+    shown.why = m_why->text();
     for (const QFont& smaller : {heading, least}) { // rather than line by line
-        if (!isBeside && !m_isPresenting && present() && heightOf(*present(), m_answersWidth) > height)
+        if (!isBeside && !m_isPresenting && heightOf(shown, m_answersWidth) > height)
             m_caption->setFont(smaller);
     }
     const bool hasText = m_position.place == Place::Story || m_narrator;

@@ -24,7 +24,7 @@ namespace {
 constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
-constexpr int legendHeight = 340, leastLegend = 90;
+constexpr int legendHeight = 340, leastState = 90;
 constexpr int questionHeight = 340, exerciseHeight = 410; // of the task
 constexpr int thinTimeline = 64;
 constexpr int namedTimeline = 110;    // Its rows have their names.
@@ -289,11 +289,10 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool hasDiagnosis =
             !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
         const int title = upper.first()->height() - m_logs.height();
-        // The legend and the state can be scrolled, so they give way to the names in the logs.
-        const int least =
-            isOnlyLegend || lower == QList{m_context.panels.dock("legend"), m_context.panels.dock("state")}
+        // The state can be scrolled, so it gives way to the names in the logs.
+        const int least = lower == QList{m_context.panels.dock("state")}
             ? std::max(m_logs.readableHeight(),
-                       std::min(m_logs.namedHeight(), column - title - scaled(leastLegend)))
+                       std::min(m_logs.namedHeight(), column - title - scaled(leastState)))
             : m_logs.readableHeight();
         const int task =
             m_context.document.activity().wantedLayout().hasTask ? exerciseHeight : questionHeight;

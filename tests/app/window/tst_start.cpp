@@ -236,7 +236,7 @@ private Q_SLOTS:
     void eachWorkspaceKeepsItsLayout()
     {
         Program first(pausedLab);
-        QCOMPARE(first.panels(), "legend logs time");
+        QCOMPARE(first.panels(), "logs time");
         QVERIFY(first.run("view.why"));
         QVERIFY(first.run("view.workspace.faults"));
         QCOMPARE(first.panels(), "clients events faults logs members packets rules time tuning why");
@@ -246,9 +246,9 @@ private Q_SLOTS:
         Program second(pausedLab);
         QCOMPARE(second.panels(), "charts clients events inspector logs spacetime state time why");
         QVERIFY(second.run("view.workspace.learn"));
-        QCOMPARE(second.panels(), "legend logs time why");
+        QCOMPARE(second.panels(), "logs time why");
         QVERIFY(second.run("view.resetLayout"));
-        QCOMPARE(second.panels(), "legend logs time");
+        QCOMPARE(second.panels(), "logs time");
     }
 
     void learnShowsTheTimelineAfterTheTour()
@@ -275,7 +275,7 @@ private Q_SLOTS:
         Program program(pausedLab);
         QCOMPARE(program.panels(), "charts packets");
         QVERIFY(program.run("view.workspace.learn"));
-        QCOMPARE(program.panels(), "legend logs time");
+        QCOMPARE(program.panels(), "logs time");
         QVERIFY(program.run("view.workspace.faults"));
         QCOMPARE(program.panels(), "charts packets");
         QVERIFY(program.run("view.dock.outcomes"));

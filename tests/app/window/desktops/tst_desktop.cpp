@@ -78,7 +78,8 @@ private Q_SLOTS:
         app.themes.applyTo(*qApp);
         QVERIFY(app->startPausedLab());
         const auto* bar = app->findChild<app::ModeBar*>();
-        const auto buttons = bar->findChildren<QToolButton*>(Qt::FindDirectChildrenOnly);
+        auto buttons = bar->findChildren<QToolButton*>(Qt::FindDirectChildrenOnly);
+        QCOMPARE(buttons.takeFirst()->text(), "Legend"); // It gives way in a small window.
         QCOMPARE(buttons.size(), 3);
         for (const QSize size : {QSize(1440, 900), QSize(1024, 700)}) {
             app->resize(size);

@@ -90,7 +90,7 @@ private Q_SLOTS:
             const bool hasWhy = !shown.dock("why").isHidden();
             QVERIFY(shown.run("view.resetLayout"));
             if (workspace == "learn" && hasAskedWhy)
-                QVERIFY(hasWhy && shown.run("view.why") && shown.run("view.dock.legend"));
+                QVERIFY(hasWhy && shown.run("view.why"));
             QCOMPARE(upgraded, placesIn(shown));
         }
     }
@@ -160,7 +160,7 @@ private Q_SLOTS:
         int width = 0;
         {
             ShownWindow shown(usualSize);
-            QVERIFY(shown.startLab({}, 1s));
+            QVERIFY(shown.startLab({}, 1s) && shown.run("view.dock.legend"));
             const QDockWidget& logs = shown.dock("logs");
             width = logs.width() + 100;
             drag(shown, logs.pos() + QPoint(-1, 60), {-100, 0});

@@ -179,8 +179,8 @@ void Oracle::checkReopening()
 
 void Oracle::checkLayout()
 {
-
-    if (m_step.verb() == u"crash" || did("view.resetLayout")
+    // Ask me outlasts an activity, and its panel with it.
+    if (m_step.verb() == u"crash" || did("view.resetLayout") || did("view.askMe")
         || !m_outcome.actions.filter(u"view.workspace."_s).isEmpty())
         m_ownLayout.clear();
     if (!m_now.activities.isEmpty())

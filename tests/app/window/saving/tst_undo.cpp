@@ -172,7 +172,8 @@ private Q_SLOTS:
         EVENTUALLY(story.caption() == story.story().captions.front().text && !app->session().isRunning());
         const QString caption = story.caption();
         QVERIFY(!app->canUndo() && app->run("node.kill", "S3"));
-        EVENTUALLY(app->findChild<ui::Headline*>()->isVisible() && story.height() < 60);
+        EVENTUALLY(story.findChild<ui::Headline*>() != nullptr
+                   && story.findChild<ui::Headline*>()->isVisible());
         QVERIFY(app->run("edit.undo") && app->branchNames().size() == 1);
         QCOMPARE(story.caption(), caption);
         QVERIFY(!app->isWindowModified());

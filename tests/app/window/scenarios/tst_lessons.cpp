@@ -93,6 +93,7 @@ private Q_SLOTS:
             const auto asks =
                 std::ranges::find_if(captions, [](const auto& each) { return each.question.has_value(); });
             QVERIFY(room.goTo(static_cast<std::size_t>(asks - captions.begin())));
+            room.button("Take over")->click(); // The toolbar must not answer it either.
             QVERIFY(eventually([&] { return why->isSettled(); }));
             QVERIFY2(why->toPlainText().startsWith("Answer the question first"), qPrintable(name));
             QVERIFY(why->answer().verdict.isEmpty() && room.window.findChild<ui::WhyLink*>()->isHidden());
