@@ -238,6 +238,7 @@ def scene_marks(studio):
     studio.desktop.do("mousemove", 624, 306)  # The ring of the step's node goes to the node that is pointed at.
     take_marks(studio, follower=(376, 96, 190, 106), leader=(140, 488, 225, 122), append_entries=(352, 552, 100, 56),
                heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(140, 555, 118, 46))
+    studio.key("ctrl+l")
     take_marks(studio, committed=(871, 573, 28, 24), uncommitted=(1070, 573, 28, 24),  # from the legend
                not_durable=(871, 601, 28, 20), overwritten=(1070, 601, 28, 20), hidden=(1070, 621, 28, 20))
     studio.desktop.do("mousemove", 500, 15)
@@ -302,6 +303,7 @@ def scene_panels(studio):
     studio.key("c")
     give(studio, "local read s4", "append leader")
     studio.key("period")
+    studio.key("ctrl+l")
     studio.take("panel-logs", LOGS)
     studio.take("panel-legend", (860, 440, 420, 270))
     studio.key("alt+2")
