@@ -24,7 +24,7 @@ namespace {
 constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
-constexpr int legendHeight = 340, leastLegend = 90;
+constexpr int legendHeight = 340, leastState = 90;
 constexpr int questionHeight = 340, exerciseHeight = 410; // of the task
 constexpr int thinTimeline = 64;
 constexpr int namedTimeline = 110;    // Its rows have their names.
@@ -76,7 +76,7 @@ DefaultLayout::Shape DefaultLayout::shapeFor(Workspace workspace) const
 
 int DefaultLayout::columnHeight() const
 {
-    return m_window.height() - m_window.centralWidget()->y()
+    return m_window.contentsRect().height() - m_window.centralWidget()->y()
         - (m_window.statusBar()->isHidden() ? 0 : m_window.statusBar()->height());
 }
 
@@ -91,7 +91,7 @@ int DefaultLayout::roomForLesson() const
 {
     const int above = m_context.picture.y();
     return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720)
-        ? roomBesideHalfPicture() - above
+        ? roomBesideHalfPicture() + m_window.contentsMargins().bottom() - above
         : 0;
 }
 
@@ -268,8 +268,11 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {
         docks << right.first();
-        const bool hasLongLogs = m_context.document.activity().wantedLayout().hasLongLogs;
-        widths << (isAnalyze ? share(40, 900) : hasLongLogs ? share(45, 800) : share(33, 620));
+        const bool isLesson =
+            shape.workspace == Workspace::Learn && m_context.document.activity().wantedLayout().hidesTheRest;
+        const bool getsHalf =
+            isLesson && right.contains(m_context.panels.dock("logs")) && openAt(Place::Left, shape).isEmpty();
+        widths << (isAnalyze ? share(40, 900) : getsHalf ? share(47, 1200) : share(33, 620));
     }
 }
 
@@ -286,11 +289,10 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool hasDiagnosis =
             !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
         const int title = upper.first()->height() - m_logs.height();
-        // The legend and the state can be scrolled, so they give way to the names in the logs.
-        const int least =
-            isOnlyLegend || lower == QList{m_context.panels.dock("legend"), m_context.panels.dock("state")}
+        // The state can be scrolled, so it gives way to the names in the logs.
+        const int least = lower == QList{m_context.panels.dock("state")}
             ? std::max(m_logs.readableHeight(),
-                       std::min(m_logs.namedHeight(), column - title - scaled(leastLegend)))
+                       std::min(m_logs.namedHeight(), column - title - scaled(leastState)))
             : m_logs.readableHeight();
         const int task =
             m_context.document.activity().wantedLayout().hasTask ? exerciseHeight : questionHeight;
