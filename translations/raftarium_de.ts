@@ -4397,10 +4397,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Über Raftarium…</translation>
     </message>
     <message>
-        <source>Messages in the picture</source>
-        <translation>Nachrichten im Bild</translation>
-    </message>
-    <message>
         <source>Make %1 a voter</source>
         <translation>%1 zum Voter machen</translation>
     </message>
@@ -5519,10 +5515,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Lernen</translation>
     </message>
     <message>
-        <source>Shows a large picture with the logs and a legend.</source>
-        <translation>Zeigt ein großes Bild mit Logs und Legende.</translation>
-    </message>
-    <message>
         <source>Faults</source>
         <translation>Störungen</translation>
     </message>
@@ -6034,6 +6026,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Attach to the window</source>
         <translation>Wieder ins Fenster einfügen</translation>
+    </message>
+    <message>
+        <source>Show in the picture</source>
+        <translation>Im Bild zeigen</translation>
+    </message>
+    <message>
+        <source>Logs beside the nodes</source>
+        <translation>Logs neben den Knoten</translation>
+    </message>
+    <message>
+        <source>Shows a large picture with the logs.</source>
+        <translation>Zeigt ein großes Bild mit den Logs.</translation>
+    </message>
+    <message>
+        <source>Pause at each caption</source>
+        <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
 </context>
 <context>
@@ -15554,14 +15562,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>Clients</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>Client</translation>
-    </message>
-    <message>
         <source>range</source>
         <translation>Bereich</translation>
     </message>
@@ -15578,10 +15578,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>majority, %1</source>
         <translation>Mehrheit, %1</translation>
-    </message>
-    <message>
-        <source>%1, but too few can vote</source>
-        <translation>%1, aber zu wenige können abstimmen</translation>
     </message>
     <message>
         <source>minority, %1</source>
@@ -15615,20 +15611,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>reply</source>
         <translation>Antwort</translation>
     </message>
-    <message numerus="yes">
-        <source>%n pre-votes, needs %1</source>
-        <translation>
-            <numerusform>%n Pre-Vote, braucht %1</numerusform>
-            <numerusform>%n Pre-Votes, braucht %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes, needs %1</source>
-        <translation>
-            <numerusform>%n Stimme, braucht %1</numerusform>
-            <numerusform>%n Stimmen, braucht %1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>no majority</source>
         <translation>keine Mehrheit</translation>
@@ -15645,10 +15627,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>role unknown</source>
         <translation>Rolle unbekannt</translation>
-    </message>
-    <message>
-        <source>overwritten</source>
-        <translation>überschrieben</translation>
     </message>
     <message>
         <source>Entry %1 of term %2 has just been removed from this log: %3</source>
@@ -15741,10 +15719,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Mehrheit, %1, Brücke %2</translation>
     </message>
     <message>
-        <source>deleted</source>
-        <translation>gelöscht</translation>
-    </message>
-    <message>
         <source>%1 (local)</source>
         <comment>the result of a read</comment>
         <translation>%1 (lokal)</translation>
@@ -15802,16 +15776,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Property violated at index %1: %2</source>
         <translation>Eigenschaft bei Index %1 verletzt: %2</translation>
-    </message>
-    <message>
-        <source>(%1): has %2, needs %3</source>
-        <comment>voters, their acknowledgments, a majority</comment>
-        <translation>(%1): hat %2, braucht %3</translation>
-    </message>
-    <message>
-        <source>(%1): needs %2</source>
-        <comment>voters, a majority</comment>
-        <translation>(%1): braucht %2</translation>
     </message>
     <message>
         <source>Joint consensus on entry %1</source>
@@ -15894,11 +15858,6 @@ hat Index %1 und Term %2</translation>
         <translation>kann nicht committen</translation>
     </message>
     <message>
-        <source>%1 one way</source>
-        <comment>a delay</comment>
-        <translation>%1 je Richtung</translation>
-    </message>
-    <message>
         <source>accepted, then lost</source>
         <translation>angenommen, dann verloren</translation>
     </message>
@@ -15914,6 +15873,42 @@ hat Index %1 und Term %2</translation>
         <source>Earlier, at %1</source>
         <comment>a time</comment>
         <translation>Früher, bei %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes</source>
+        <translation>
+            <numerusform>%n Stimme</numerusform>
+            <numerusform>%n Stimmen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pre-votes</source>
+        <translation>
+            <numerusform>%n Pre-Vote</numerusform>
+            <numerusform>%n Pre-Votes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1; a majority is %2</source>
+        <comment>2 votes, a number</comment>
+        <translation>%1; die Mehrheit ist %2</translation>
+    </message>
+    <message>
+        <source>%1; it takes %2 in all</source>
+        <comment>2 votes, a number</comment>
+        <translation>%1; insgesamt nötig: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n copies</source>
+        <translation>
+            <numerusform>%n Kopie</numerusform>
+            <numerusform>%n Kopien</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 can vote</source>
+        <comment>3 of 5</comment>
+        <translation>%1 stimmfähig</translation>
     </message>
 </context>
 <context>
@@ -16222,6 +16217,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Heal: %1</source>
         <translation>Beheben: %1</translation>
+    </message>
+    <message>
+        <source>The latest requests of the clients, and their replies.</source>
+        <translation>Die letzten Anfragen der Clients und ihre Antworten.</translation>
     </message>
 </context>
 <context>
@@ -16709,20 +16708,32 @@ hat Index %1 und Term %2</translation>
         <translation>Ausfall abspielen</translation>
     </message>
     <message>
-        <source>Unfold repeats and elections</source>
-        <translation>Wiederholungen und Wahlen ausklappen</translation>
-    </message>
-    <message>
-        <source>Fold repeats and elections</source>
-        <translation>Wiederholungen und Wahlen einklappen</translation>
-    </message>
-    <message>
         <source>Click to see who voted for whom.</source>
         <translation>Ein Klick zeigt, wer für wen gestimmt hat.</translation>
     </message>
     <message>
         <source>Was that luck?</source>
         <translation>War das Zufall?</translation>
+    </message>
+    <message>
+        <source>no more rounds follow</source>
+        <translation>es folgen keine weiteren Runden</translation>
+    </message>
+    <message>
+        <source>Before term %1, %2 asked for pre-votes</source>
+        <translation>Pre-Votes für Term %1 angefragt von %2</translation>
+    </message>
+    <message>
+        <source>Unfold all rows</source>
+        <translation>Alle Zeilen ausklappen</translation>
+    </message>
+    <message>
+        <source>Fold rows</source>
+        <translation>Zeilen einklappen</translation>
+    </message>
+    <message>
+        <source>Click to see its effects.</source>
+        <translation>Ein Klick zeigt die Folgen.</translation>
     </message>
 </context>
 <context>
@@ -16754,6 +16765,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Stream of writes</source>
         <translation>Laufende Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>Routine</source>
+        <translation>Routine</translation>
     </message>
 </context>
 <context>
@@ -17721,67 +17736,72 @@ hat Index %1 und Term %2</translation>
         <translation>Aussichten markieren</translation>
     </message>
     <message>
-        <source>%1 of %2 needed</source>
-        <translation>%1 von %2 nötigen</translation>
-    </message>
-    <message>
-        <source>%1 copies, %2 needed</source>
-        <translation>%1 Kopien, %2 nötig</translation>
-    </message>
-    <message>
-        <source>old: %1, new: %2</source>
-        <comment>voters</comment>
-        <translation>alt: %1, neu: %2</translation>
-    </message>
-    <message>
-        <source>%1 · term not checked</source>
-        <translation>%1 · Term nicht geprüft</translation>
-    </message>
-    <message>
-        <source>rejected: old term</source>
-        <translation>abgelehnt: alter Term</translation>
-    </message>
-    <message>
-        <source>%1 · ✓ current term</source>
-        <translation>%1 · ✓ aktueller Term</translation>
-    </message>
-    <message>
-        <source>%1 · ✗ old term</source>
-        <translation>%1 · ✗ alter Term</translation>
-    </message>
-    <message>
-        <source>prevLogTerm at %1</source>
-        <comment>an index</comment>
-        <translation>prevLogTerm bei %1</translation>
-    </message>
-    <message>
-        <source>old term: needs all nodes</source>
-        <translation>alter Term: braucht alle Knoten</translation>
-    </message>
-    <message>
         <source>No entries yet.</source>
         <translation>Noch keine Einträge.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entries behind</source>
-        <translation>
-            <numerusform>%Ln Eintrag zurück</numerusform>
-            <numerusform>%Ln Einträge zurück</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>empty, %1</source>
-        <comment>a log; 5 entries behind</comment>
-        <translation>leer, %1</translation>
-    </message>
-    <message>
-        <source>← ends at %1, %2</source>
-        <comment>a log; 5 entries behind</comment>
-        <translation>← endet bei %1, %2</translation>
     </message>
     <message>
         <source>term %1</source>
         <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>Index</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 counts %n copies of entry %2</source>
+        <translation>
+            <numerusform>%1 zählt %n Kopie von Eintrag %2</numerusform>
+            <numerusform>%1 zählt %n Kopien von Eintrag %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, but an old term needs all nodes</source>
+        <comment>S1 counts 3 copies of entry 2</comment>
+        <translation>%1, aber ein alter Term braucht alle Knoten</translation>
+    </message>
+    <message>
+        <source>%1, but its term is old</source>
+        <comment>S1 counts 3 copies of entry 2</comment>
+        <translation>%1, aber sein Term ist alt</translation>
+    </message>
+    <message>
+        <source>%1, and its term is old</source>
+        <comment>S1 counts 1 copy of entry 2</comment>
+        <translation>%1, und sein Term ist alt</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <comment>a message, two nodes</comment>
+        <translation>%1 von %2 an %3</translation>
+    </message>
+    <message>
+        <source>rejected: %1&apos;s term is old</source>
+        <translation>abgelehnt: %1 hat einen alten Term</translation>
+    </message>
+    <message>
+        <source>rejected: %1 has term %2 here</source>
+        <translation>abgelehnt: %1 hat hier Term %2</translation>
+    </message>
+    <message>
+        <source>rejected: %1 has no entry here</source>
+        <translation>abgelehnt: %1 hat hier keinen Eintrag</translation>
+    </message>
+    <message>
+        <source>prevLogTerm matches</source>
+        <translation>prevLogTerm passt</translation>
+    </message>
+    <message>
+        <source>replaces term %1</source>
+        <comment>an entry</comment>
+        <translation>ersetzt Term %1</translation>
+    </message>
+    <message>
+        <source>%1 keeps for %2: ● matchIndex %3, ▲ nextIndex %4</source>
+        <translation>%1 führt für %2: ● matchIndex %3, ▲ nextIndex %4</translation>
+    </message>
+    <message>
+        <source>%1 keeps for its followers: ● matchIndex, ▲ nextIndex</source>
+        <translation>%1 führt für seine Follower: ● matchIndex, ▲ nextIndex</translation>
     </message>
 </context>
 <context>
@@ -20052,47 +20072,14 @@ hat Index %1 und Term %2</translation>
         <translation>erhält eine Anfrage von „%1“: %2 anhängen, aber nur nach Eintrag %3</translation>
     </message>
     <message>
-        <source>lost</source>
-        <comment>a data center</comment>
-        <translation>ausgefallen</translation>
-    </message>
-    <message>
-        <source>lost: the cluster has stopped</source>
-        <translation>ausgefallen: Cluster steht</translation>
-    </message>
-    <message>
-        <source>the cluster has stopped</source>
-        <translation>der Cluster steht</translation>
-    </message>
-    <message>
-        <source>no commits</source>
-        <translation>keine Commits</translation>
-    </message>
-    <message>
-        <source>lost: the others can go on</source>
-        <translation>ausgefallen: der Rest reicht</translation>
-    </message>
-    <message>
-        <source>the cluster survives its loss</source>
-        <translation>Cluster übersteht den Ausfall</translation>
-    </message>
-    <message>
         <source>can be lost</source>
         <comment>a data center</comment>
         <translation>entbehrlich</translation>
     </message>
     <message>
-        <source>its loss stops the cluster</source>
-        <translation>Ausfall stoppt den Cluster</translation>
-    </message>
-    <message>
         <source>essential</source>
         <comment>a data center</comment>
         <translation>unentbehrlich</translation>
-    </message>
-    <message>
-        <source>its loss may stop the cluster</source>
-        <translation>Ausfall kann Cluster stoppen</translation>
     </message>
     <message>
         <source>may be essential</source>
@@ -20110,10 +20097,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>The data center %1 has %2.</source>
         <translation>Das Rechenzentrum %1 umfasst %2.</translation>
-    </message>
-    <message>
-        <source>With the present voters and faults: %1.</source>
-        <translation>Mit den jetzigen Votern und Störungen: %1.</translation>
     </message>
     <message>
         <source>Between %1 and %2, a packet takes %3 one way.</source>
@@ -20187,6 +20170,48 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>%1 · the forwarded request has not arrived</source>
         <translation>%1 · die weitergeleitete Anfrage ist nicht angekommen</translation>
+    </message>
+    <message>
+        <source>stop a repeating fault (%1)</source>
+        <comment>you …; for 2 s every 5 s</comment>
+        <translation>beenden eine wiederholte Störung (%1)</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <comment>a data center</comment>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <comment>a data center</comment>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <comment>a data center</comment>
+        <translation>abgeschnitten</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <comment>the links between two data centers</comment>
+        <translation>aufgehalten</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <comment>the links between two data centers</comment>
+        <translation>getrennt</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults, the cluster survives its loss.</source>
+        <translation>Mit den jetzigen Stimmberechtigten und Störungen übersteht der Cluster seinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults, its loss stops the cluster.</source>
+        <translation>Mit den jetzigen Stimmberechtigten und Störungen legt sein Ausfall den Cluster still.</translation>
+    </message>
+    <message>
+        <source>No packet gets from %1 to %2, or back.</source>
+        <translation>Zwischen %1 und %2 kommt kein Paket durch.</translation>
     </message>
 </context>
 <context>
@@ -21200,6 +21225,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>%1 is pending: the leader %2 must hear from enough voters first.</source>
         <translation>%1 steht aus: Der Leader %2 muss erst von genug Votern hören.</translation>
+    </message>
+    <message>
+        <source>%1 is pending: entry %3 is committed, but %2 does not know that yet.</source>
+        <translation>%1 steht aus: Eintrag %3 ist committet, aber %2 weiß das noch nicht.</translation>
     </message>
 </context>
 <context>
@@ -25380,10 +25409,6 @@ ab %2</translation>
         <translation>die vorige Konfigurationsänderung läuft noch</translation>
     </message>
     <message>
-        <source>the membership change at index %1 is not committed yet (the commit index is %2)</source>
-        <translation>die Konfigurationsänderung bei Index %1 ist noch nicht committet (Commit-Index %2)</translation>
-    </message>
-    <message>
         <source>it has not yet committed an entry from term %1 (the commit index is %2)</source>
         <translation>er hat noch keinen Eintrag aus Term %1 committet (Commit-Index %2)</translation>
     </message>
@@ -25566,6 +25591,10 @@ ab %2</translation>
     <message>
         <source>the leader stepped down before enough voters confirmed the read (the term is now %1)</source>
         <translation>der Leader trat zurück, bevor genug Voter den Lesezugriff bestätigten (jetzt Term %1)</translation>
+    </message>
+    <message>
+        <source>the membership change at index %1 is not known to be committed (the commit index is %2)</source>
+        <translation>von der Konfigurationsänderung bei Index %1 ist noch kein Commit bekannt (Commit-Index %2)</translation>
     </message>
 </context>
 <context>
@@ -26455,10 +26484,6 @@ ab %2</translation>
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>Pause</source>
-        <translation>Anhalten</translation>
-    </message>
-    <message>
         <source>Next</source>
         <translation>Weiter</translation>
     </message>
@@ -26482,10 +26507,6 @@ ab %2</translation>
         <source>%1 (found: %2)</source>
         <comment>what was expected, what is there instead</comment>
         <translation>%1 (gefunden: %2)</translation>
-    </message>
-    <message>
-        <source>Play</source>
-        <translation>Abspielen</translation>
     </message>
     <message>
         <source>Takeaway: %1</source>
@@ -26513,10 +26534,6 @@ ab %2</translation>
     <message>
         <source>Skip to the next caption</source>
         <translation>Zur nächsten Erläuterung</translation>
-    </message>
-    <message>
-        <source>Pause at each caption</source>
-        <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
     <message>
         <source>Your turn: %1</source>
@@ -26559,6 +26576,18 @@ ab %2</translation>
     <message>
         <source>The cluster is starting.</source>
         <translation>Der Cluster startet.</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>Selbst steuern</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
+        <translation>Zeigt die Werkzeugleiste und die Wiedergabeleiste, damit Sie eigene Ideen ausprobieren können.</translation>
     </message>
 </context>
 <context>

@@ -285,17 +285,24 @@
 <context>
     <name>ui::ClusterPainter</name>
     <message numerus="yes">
-        <source>%n pre-votes, needs %1</source>
+        <source>%n votes</source>
         <translation>
-            <numerusform>%n pre-vote, needs %1</numerusform>
-            <numerusform>%n pre-votes, needs %1</numerusform>
+            <numerusform>%n vote</numerusform>
+            <numerusform>%n votes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n votes, needs %1</source>
+        <source>%n pre-votes</source>
         <translation>
-            <numerusform>%n vote, needs %1</numerusform>
-            <numerusform>%n votes, needs %1</numerusform>
+            <numerusform>%n pre-vote</numerusform>
+            <numerusform>%n pre-votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n copies</source>
+        <translation>
+            <numerusform>%n copy</numerusform>
+            <numerusform>%n copies</numerusform>
         </translation>
     </message>
 </context>
@@ -342,10 +349,10 @@
 <context>
     <name>ui::LogsView</name>
     <message numerus="yes">
-        <source>%Ln entries behind</source>
+        <source>%1 counts %n copies of entry %2</source>
         <translation>
-            <numerusform>%Ln entry behind</numerusform>
-            <numerusform>%Ln entries behind</numerusform>
+            <numerusform>%1 counts %n copy of entry %2</numerusform>
+            <numerusform>%1 counts %n copies of entry %2</numerusform>
         </translation>
     </message>
 </context>

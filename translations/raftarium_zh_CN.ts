@@ -4389,10 +4389,6 @@ The file may have been moved or changed since the import.</source>
         <translation>关于 Raftarium…</translation>
     </message>
     <message>
-        <source>Messages in the picture</source>
-        <translation>图中的消息</translation>
-    </message>
-    <message>
         <source>Make %1 a voter</source>
         <translation>将 %1 设为投票成员</translation>
     </message>
@@ -5507,10 +5503,6 @@ The file may have been moved or changed since the import.</source>
         <translation>学习</translation>
     </message>
     <message>
-        <source>Shows a large picture with the logs and a legend.</source>
-        <translation>显示大幅集群图、日志和图例。</translation>
-    </message>
-    <message>
         <source>Faults</source>
         <translation>故障</translation>
     </message>
@@ -6026,6 +6018,22 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Attach to the window</source>
         <translation>放回窗口</translation>
+    </message>
+    <message>
+        <source>Show in the picture</source>
+        <translation>在图中显示</translation>
+    </message>
+    <message>
+        <source>Logs beside the nodes</source>
+        <translation>节点旁的日志</translation>
+    </message>
+    <message>
+        <source>Shows a large picture with the logs.</source>
+        <translation>显示大幅集群图和日志。</translation>
+    </message>
+    <message>
+        <source>Pause at each caption</source>
+        <translation>每条解说处暂停</translation>
     </message>
 </context>
 <context>
@@ -15520,14 +15528,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
         <source>range</source>
         <translation>范围</translation>
     </message>
@@ -15544,10 +15544,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>majority, %1</source>
         <translation>多数派，%1</translation>
-    </message>
-    <message>
-        <source>%1, but too few can vote</source>
-        <translation>%1，但能投票的太少</translation>
     </message>
     <message>
         <source>minority, %1</source>
@@ -15581,18 +15577,6 @@ forked from %2 at %3, ends at %4</source>
         <source>reply</source>
         <translation>响应</translation>
     </message>
-    <message numerus="yes">
-        <source>%n pre-votes, needs %1</source>
-        <translation>
-            <numerusform>%n 张预投票，需要 %1 张</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes, needs %1</source>
-        <translation>
-            <numerusform>%n 票，需要 %1 票</numerusform>
-        </translation>
-    </message>
     <message>
         <source>no majority</source>
         <translation>无多数派</translation>
@@ -15609,10 +15593,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>role unknown</source>
         <translation>角色未知</translation>
-    </message>
-    <message>
-        <source>overwritten</source>
-        <translation>已被覆盖</translation>
     </message>
     <message>
         <source>Entry %1 of term %2 has just been removed from this log: %3</source>
@@ -15705,10 +15685,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>多数派，%1，桥接节点 %2</translation>
     </message>
     <message>
-        <source>deleted</source>
-        <translation>已删除</translation>
-    </message>
-    <message>
         <source>%1 (local)</source>
         <comment>the result of a read</comment>
         <translation>%1（本地）</translation>
@@ -15766,16 +15742,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Property violated at index %1: %2</source>
         <translation>索引 %1 处违反性质：%2</translation>
-    </message>
-    <message>
-        <source>(%1): has %2, needs %3</source>
-        <comment>voters, their acknowledgments, a majority</comment>
-        <translation>（%1）：已有 %2，需要 %3</translation>
-    </message>
-    <message>
-        <source>(%1): needs %2</source>
-        <comment>voters, a majority</comment>
-        <translation>（%1）：需要 %2</translation>
     </message>
     <message>
         <source>Joint consensus on entry %1</source>
@@ -15858,11 +15824,6 @@ index %1 and term %2</source>
         <translation>无法提交</translation>
     </message>
     <message>
-        <source>%1 one way</source>
-        <comment>a delay</comment>
-        <translation>单程 %1</translation>
-    </message>
-    <message>
         <source>accepted, then lost</source>
         <translation>已接受，后丢失</translation>
     </message>
@@ -15878,6 +15839,39 @@ index %1 and term %2</source>
         <source>Earlier, at %1</source>
         <comment>a time</comment>
         <translation>此前，%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes</source>
+        <translation>
+            <numerusform>%n 票</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pre-votes</source>
+        <translation>
+            <numerusform>%n 张预投票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1; a majority is %2</source>
+        <comment>2 votes, a number</comment>
+        <translation>%1；多数为 %2</translation>
+    </message>
+    <message>
+        <source>%1; it takes %2 in all</source>
+        <comment>2 votes, a number</comment>
+        <translation>%1；共需 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n copies</source>
+        <translation>
+            <numerusform>%n 份副本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 can vote</source>
+        <comment>3 of 5</comment>
+        <translation>%1 可投票</translation>
     </message>
 </context>
 <context>
@@ -16186,6 +16180,10 @@ index %1 and term %2</source>
     <message>
         <source>Heal: %1</source>
         <translation>恢复：%1</translation>
+    </message>
+    <message>
+        <source>The latest requests of the clients, and their replies.</source>
+        <translation>客户端最近的请求及其回复。</translation>
     </message>
 </context>
 <context>
@@ -16672,20 +16670,32 @@ index %1 and term %2</source>
         <translation>回放中断</translation>
     </message>
     <message>
-        <source>Unfold repeats and elections</source>
-        <translation>展开重复事件和选举</translation>
-    </message>
-    <message>
-        <source>Fold repeats and elections</source>
-        <translation>折叠重复事件和选举</translation>
-    </message>
-    <message>
         <source>Click to see who voted for whom.</source>
         <translation>点击查看谁投票给了谁。</translation>
     </message>
     <message>
         <source>Was that luck?</source>
         <translation>这是运气吗？</translation>
+    </message>
+    <message>
+        <source>no more rounds follow</source>
+        <translation>不再有后续轮次</translation>
+    </message>
+    <message>
+        <source>Before term %1, %2 asked for pre-votes</source>
+        <translation>%2 为任期 %1 请求了预投票</translation>
+    </message>
+    <message>
+        <source>Unfold all rows</source>
+        <translation>展开所有行</translation>
+    </message>
+    <message>
+        <source>Fold rows</source>
+        <translation>折叠行</translation>
+    </message>
+    <message>
+        <source>Click to see its effects.</source>
+        <translation>点击查看其效果。</translation>
     </message>
 </context>
 <context>
@@ -16717,6 +16727,10 @@ index %1 and term %2</source>
     <message>
         <source>Stream of writes</source>
         <translation>连续写请求</translation>
+    </message>
+    <message>
+        <source>Routine</source>
+        <translation>常规事件</translation>
     </message>
 </context>
 <context>
@@ -17681,66 +17695,71 @@ index %1 and term %2</source>
         <translation>标出条目的命运</translation>
     </message>
     <message>
-        <source>%1 of %2 needed</source>
-        <translation>已有 %1 份，需 %2 份</translation>
-    </message>
-    <message>
-        <source>%1 copies, %2 needed</source>
-        <translation>已有 %1 份，需 %2 份</translation>
-    </message>
-    <message>
-        <source>old: %1, new: %2</source>
-        <comment>voters</comment>
-        <translation>旧：%1；新：%2</translation>
-    </message>
-    <message>
-        <source>%1 · term not checked</source>
-        <translation>%1 · 不检查任期</translation>
-    </message>
-    <message>
-        <source>rejected: old term</source>
-        <translation>已拒绝：任期过旧</translation>
-    </message>
-    <message>
-        <source>%1 · ✓ current term</source>
-        <translation>%1 · ✓ 当前任期</translation>
-    </message>
-    <message>
-        <source>%1 · ✗ old term</source>
-        <translation>%1 · ✗ 旧任期</translation>
-    </message>
-    <message>
-        <source>prevLogTerm at %1</source>
-        <comment>an index</comment>
-        <translation>%1 处的 prevLogTerm</translation>
-    </message>
-    <message>
-        <source>old term: needs all nodes</source>
-        <translation>旧任期：需要所有节点</translation>
-    </message>
-    <message>
         <source>No entries yet.</source>
         <translation>还没有条目。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entries behind</source>
-        <translation>
-            <numerusform>落后 %Ln 个条目</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>empty, %1</source>
-        <comment>a log; 5 entries behind</comment>
-        <translation>为空，%1</translation>
-    </message>
-    <message>
-        <source>← ends at %1, %2</source>
-        <comment>a log; 5 entries behind</comment>
-        <translation>← 止于 %1，%2</translation>
     </message>
     <message>
         <source>term %1</source>
         <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>索引</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 counts %n copies of entry %2</source>
+        <translation>
+            <numerusform>%1 已知条目 %2 有 %n 份副本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, but an old term needs all nodes</source>
+        <comment>S1 counts 3 copies of entry 2</comment>
+        <translation>%1，但旧任期的条目需要所有节点</translation>
+    </message>
+    <message>
+        <source>%1, but its term is old</source>
+        <comment>S1 counts 3 copies of entry 2</comment>
+        <translation>%1，但它属于旧任期</translation>
+    </message>
+    <message>
+        <source>%1, and its term is old</source>
+        <comment>S1 counts 1 copy of entry 2</comment>
+        <translation>%1，而且它属于旧任期</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <comment>a message, two nodes</comment>
+        <translation>%2 发给 %3 的 %1</translation>
+    </message>
+    <message>
+        <source>rejected: %1&apos;s term is old</source>
+        <translation>已拒绝：%1 的任期已过时</translation>
+    </message>
+    <message>
+        <source>rejected: %1 has term %2 here</source>
+        <translation>已拒绝：%1 此处是任期 %2</translation>
+    </message>
+    <message>
+        <source>rejected: %1 has no entry here</source>
+        <translation>已拒绝：%1 此处没有条目</translation>
+    </message>
+    <message>
+        <source>prevLogTerm matches</source>
+        <translation>prevLogTerm 匹配</translation>
+    </message>
+    <message>
+        <source>replaces term %1</source>
+        <comment>an entry</comment>
+        <translation>替换任期 %1 的条目</translation>
+    </message>
+    <message>
+        <source>%1 keeps for %2: ● matchIndex %3, ▲ nextIndex %4</source>
+        <translation>%1 为 %2 记录：● matchIndex %3，▲ nextIndex %4</translation>
+    </message>
+    <message>
+        <source>%1 keeps for its followers: ● matchIndex, ▲ nextIndex</source>
+        <translation>%1 为各跟随者记录：● matchIndex，▲ nextIndex</translation>
     </message>
 </context>
 <context>
@@ -20003,47 +20022,14 @@ index %1 and term %2</source>
         <translation>收到“%1”的请求：追加 %2，但必须紧接在条目 %3 之后</translation>
     </message>
     <message>
-        <source>lost</source>
-        <comment>a data center</comment>
-        <translation>已失去</translation>
-    </message>
-    <message>
-        <source>lost: the cluster has stopped</source>
-        <translation>已失去：集群已停止</translation>
-    </message>
-    <message>
-        <source>the cluster has stopped</source>
-        <translation>集群已停止</translation>
-    </message>
-    <message>
-        <source>no commits</source>
-        <translation>无法提交</translation>
-    </message>
-    <message>
-        <source>lost: the others can go on</source>
-        <translation>已失去：其余节点可继续</translation>
-    </message>
-    <message>
-        <source>the cluster survives its loss</source>
-        <translation>失去它，集群仍可运行</translation>
-    </message>
-    <message>
         <source>can be lost</source>
         <comment>a data center</comment>
         <translation>可以失去</translation>
     </message>
     <message>
-        <source>its loss stops the cluster</source>
-        <translation>失去它，集群就会停止</translation>
-    </message>
-    <message>
         <source>essential</source>
         <comment>a data center</comment>
         <translation>不可或缺</translation>
-    </message>
-    <message>
-        <source>its loss may stop the cluster</source>
-        <translation>失去它，集群可能停止</translation>
     </message>
     <message>
         <source>may be essential</source>
@@ -20061,10 +20047,6 @@ index %1 and term %2</source>
     <message>
         <source>The data center %1 has %2.</source>
         <translation>数据中心 %1 包含 %2。</translation>
-    </message>
-    <message>
-        <source>With the present voters and faults: %1.</source>
-        <translation>按当前的投票成员和故障：%1。</translation>
     </message>
     <message>
         <source>Between %1 and %2, a packet takes %3 one way.</source>
@@ -20138,6 +20120,48 @@ index %1 and term %2</source>
     <message>
         <source>%1 · the forwarded request has not arrived</source>
         <translation>%1 · 转发的请求没有到达</translation>
+    </message>
+    <message>
+        <source>stop a repeating fault (%1)</source>
+        <comment>you …; for 2 s every 5 s</comment>
+        <translation>停止重复出现的故障（%1）</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <comment>a data center</comment>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <comment>a data center</comment>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <comment>a data center</comment>
+        <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <comment>the links between two data centers</comment>
+        <translation>已扣留</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <comment>the links between two data centers</comment>
+        <translation>已切断</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults, the cluster survives its loss.</source>
+        <translation>按当前的投票成员和故障，失去它后集群仍可运行。</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults, its loss stops the cluster.</source>
+        <translation>按当前的投票成员和故障，失去它会使集群停止。</translation>
+    </message>
+    <message>
+        <source>No packet gets from %1 to %2, or back.</source>
+        <translation>%1 与 %2 之间没有数据包能通过。</translation>
     </message>
 </context>
 <context>
@@ -21150,6 +21174,10 @@ index %1 and term %2</source>
     <message>
         <source>%1 is pending: the leader %2 must hear from enough voters first.</source>
         <translation>%1 等待中：领导者 %2 必须先收到足够多投票成员的响应。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: entry %3 is committed, but %2 does not know that yet.</source>
+        <translation>%1 等待中：条目 %3 已提交，但 %2 还不知道。</translation>
     </message>
 </context>
 <context>
@@ -25291,10 +25319,6 @@ since %2</source>
         <translation>上一次成员变更仍在进行</translation>
     </message>
     <message>
-        <source>the membership change at index %1 is not committed yet (the commit index is %2)</source>
-        <translation>索引 %1 处的成员变更尚未提交（提交索引为 %2）</translation>
-    </message>
-    <message>
         <source>it has not yet committed an entry from term %1 (the commit index is %2)</source>
         <translation>尚未提交任期 %1 的条目（提交索引为 %2）</translation>
     </message>
@@ -25497,6 +25521,10 @@ since %2</source>
     <message>
         <source>the leader stepped down before enough voters confirmed the read (the term is now %1)</source>
         <translation>领导者在足够多的投票成员确认读取前已退位（现为任期 %1）</translation>
+    </message>
+    <message>
+        <source>the membership change at index %1 is not known to be committed (the commit index is %2)</source>
+        <translation>尚不确定索引 %1 处的成员变更已提交（提交索引为 %2）</translation>
     </message>
 </context>
 <context>
@@ -26384,10 +26412,6 @@ since %2</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
         <source>Next</source>
         <translation>下一条</translation>
     </message>
@@ -26411,10 +26435,6 @@ since %2</source>
         <source>%1 (found: %2)</source>
         <comment>what was expected, what is there instead</comment>
         <translation>%1（实际：%2）</translation>
-    </message>
-    <message>
-        <source>Play</source>
-        <translation>播放</translation>
     </message>
     <message>
         <source>Takeaway: %1</source>
@@ -26442,10 +26462,6 @@ since %2</source>
     <message>
         <source>Skip to the next caption</source>
         <translation>跳到下一条解说</translation>
-    </message>
-    <message>
-        <source>Pause at each caption</source>
-        <translation>每条解说处暂停</translation>
     </message>
     <message>
         <source>Your turn: %1</source>
@@ -26488,6 +26504,18 @@ since %2</source>
     <message>
         <source>The cluster is starting.</source>
         <translation>集群正在启动。</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>自己操作</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
+        <translation>显示工具栏和播放栏，方便你尝试自己的想法。</translation>
     </message>
 </context>
 <context>

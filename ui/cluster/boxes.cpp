@@ -106,7 +106,8 @@ std::vector<Letters> lettersInBoxes(double scale, bool hasRows)
 Placement fittedBoxes(const Letters& letters, std::size_t boxes, std::size_t fullest, QSizeF size)
 {
     constexpr int steps = 40;
-    constexpr double narrowest = 96; // for a name
+    constexpr double heightCost = 1.5; // A wide box has room for its name and its state.
+    constexpr double narrowest = 96;   // for a name
     constexpr double roomy = 1.15; // Boxes that are a little larger than their nodes need look less cramped.
     const double usual =
         std::clamp(std::min(size.width(), size.height()) * 0.08, 13.0, 38 * std::sqrt(letters.scale));
@@ -121,7 +122,8 @@ Placement fittedBoxes(const Letters& letters, std::size_t boxes, std::size_t ful
             const QSizeF box(area.width() * across / steps, area.height() * down / steps);
             const double radius = radiusInRows(fullest, insideOf({{}, box}, letters.scale).size(), letters);
             const bool hasTitleRoom = box.width() >= std::min(narrowest * letters.scale, area.width() / 4);
-            const std::pair worth(std::floor(std::min(radius, usual * roomy)), -box.width() * box.height());
+            const std::pair worth(std::floor(std::min(radius, usual * roomy)),
+                                  -(box.width() + heightCost * box.height()));
             if (!hasTitleRoom || worth <= bestWorth
                 || !leavesLinesClear(boxesAt(places, box, area), letters.scale))
                 continue;

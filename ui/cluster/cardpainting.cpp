@@ -17,6 +17,14 @@ namespace ui::picture {
 
 namespace {
 
+using Tone = scene::DataCenterLabel::Tone;
+
+QColor fillOf(const FrameShape& frame, const Theme& theme)
+{
+    const QColor tint = theme.color(frame.label.tone == Tone::Lost ? ColorRole::Fault : ColorRole::Accent);
+    return mixed(theme.color(ColorRole::Canvas), tint, frame.label.name.isEmpty() ? 0 : 0.07);
+}
+
 ColorRole colorOf(const SideShape& side)
 {
     if (!side.hasMajority)
@@ -61,33 +69,47 @@ void ClusterPainter::drawPlate(QPainter& painter, const Words& words, double sca
     });
 }
 
-void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, double scale) const
+void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame) const
 {
-    using Tone = scene::DataCenterLabel::Tone;
     const bool isLost = frame.label.tone == Tone::Lost;
-    const QColor tint = m_theme.color(isLost ? ColorRole::Fault : ColorRole::Accent);
-    painter.setPen(QPen(isLost ? tint : m_theme.color(ColorRole::Outline), 1.2,
+    painter.setPen(QPen(m_theme.color(isLost ? ColorRole::Fault : ColorRole::Outline), 1.2,
                         frame.label.name.isEmpty() ? Qt::DotLine : Qt::SolidLine));
-    painter.setBrush(mixed(m_theme.color(ColorRole::Canvas), tint, frame.label.name.isEmpty() ? 0 : 0.07));
+    painter.setBrush(fillOf(frame, m_theme));
     painter.drawRoundedRect(frame.box, boxCorner, boxCorner);
+}
 
-    const ColorRole color =
-        frame.label.tone == Tone::Fatal || isLost ? ColorRole::Fault : ColorRole::TextMuted;
-    const QSizeF verdict = sizeOfWords(frame.label.verdict, FontRole::Small, scale);
-    const bool isUnder = frame.room.height() > 1.6 * verdict.height();
+void ClusterPainter::stampOn(QPainter& painter, const Words& words, const QColor& ground, double scale)
+{
+    if (words.room.isNull() || words.text.isEmpty())
+        return;
+    const QString key =
+        words.text + QChar(static_cast<int>(words.color)) + ground.name() + QString::number(scale);
+    stamp(painter, key, words.room.marginsAdded(wordsRim), [&](QPainter& on) {
+        on.fillRect(words.room.adjusted(-1, 2, 1, -2), ground);
+        drawFitted(on, words, scale, false);
+    });
+}
+
+void ClusterPainter::drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale)
+{
+    const bool isWarning = frame.label.tone == Tone::Fatal || frame.label.tone == Tone::Lost;
+    const QSizeF title = sizeOfWords(frame.label.title, FontRole::SmallStrong, scale);
+    const double verdict = sizeOfWords(frame.label.verdict, FontRole::Small, scale).width();
+    const bool isUnder = frame.room.height() > 1.6 * title.height();
     QRectF line = frame.room;
     line.setHeight(line.height() / (isUnder ? 2 : 1));
     QRectF verdictRoom = line.translated(0, isUnder ? line.height() : 0);
-    verdictRoom.setWidth(std::min(verdict.width(), line.width() * (isUnder ? 1 : 0.6)));
+    verdictRoom.setWidth(std::min(verdict, line.width() * (isUnder ? 1 : 0.6)));
     if (!isUnder) {
         verdictRoom.moveRight(line.right());
         line.setRight(verdictRoom.left() - 4);
     }
-    line.setWidth(
-        std::min(line.width(), sizeOfWords(frame.label.title, FontRole::SmallStrong, scale).width()));
-    drawFitted(painter, {frame.label.title, line, FontRole::SmallStrong}, scale, false);
-    if (!frame.label.verdict.isEmpty())
-        drawFitted(painter, {frame.label.verdict, verdictRoom, FontRole::Small, color}, scale, false);
+    line.setWidth(std::min(line.width(), title.width()));
+    stampOn(painter, {frame.label.title, line, FontRole::SmallStrong}, fillOf(frame, m_theme), scale);
+    stampOn(painter,
+            {frame.label.verdict, verdictRoom, FontRole::Small,
+             isWarning ? ColorRole::Fault : ColorRole::TextMuted},
+            fillOf(frame, m_theme), scale);
 }
 
 void ClusterPainter::drawPair(QPainter& painter, const PairShape& pair) const
@@ -102,16 +124,12 @@ void ClusterPainter::drawPair(QPainter& painter, const PairShape& pair) const
 void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 {
     using enum ColorRole;
-    for (const PairShape& pair : picture.pairs) {
-        const Words delay{pair.label.delay, pair.room, FontRole::Small,
-                          pair.label.hasFault ? Fault : TextMuted};
-        if (!pair.room.isNull())
-            stamp(painter, delay.text + QChar(static_cast<int>(delay.color)),
-                  pair.room.marginsAdded(wordsRim), [&](QPainter& on) {
-                      on.fillRect(pair.room, m_theme.color(Canvas));
-                      drawFitted(on, delay, picture.typeScale, false);
-                  });
-    }
+    for (const FrameShape& frame : picture.frames)
+        drawFrameTitle(painter, frame, picture.typeScale);
+    for (const PairShape& pair : picture.pairs)
+        stampOn(painter,
+                {pair.label.delay, pair.room, FontRole::Small, pair.label.hasFault ? Fault : TextMuted},
+                m_theme.color(Canvas), picture.typeScale);
     for (const NodeShape& node : picture.nodes) {
         // A note that had to move away is tied to its node.
         const QRectF near = node.label.adjusted(-12, -12, 12, node.room.height());

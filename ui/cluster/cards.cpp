@@ -284,7 +284,13 @@ void placeWhyLink(Picture& picture, QSizeF size)
     if (size.isEmpty())
         return;
     const QRectF area = areaForCards(picture);
-    picture.whyLink = freeRoom(size, area.topRight(), area, takenRooms(picture));
+    const std::vector<QRectF> taken = takenRooms(picture);
+    std::vector<QRectF> withBoxes = taken;
+    for (const FrameShape& frame : picture.frames)
+        withBoxes.push_back(frame.box);
+    picture.whyLink = freeRoom(size, area.topRight(), area, withBoxes);
+    if (picture.whyLink.isNull())
+        picture.whyLink = freeRoom(size, area.topRight(), area, taken);
 }
 
 } // namespace ui::picture

@@ -166,7 +166,7 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
     for (const PairShape& pair : picture.pairs)
         drawPair(painter, pair);
     for (const FrameShape& frame : picture.frames)
-        drawFrame(painter, frame, picture.typeScale);
+        drawFrame(painter, frame);
     if (!picture.sides.empty()) {
         QPainterPath open;
         open.addRect(QRectF(QPointF(), picture.size));
@@ -207,7 +207,7 @@ void ClusterPainter::drawChosenLink(QPainter& painter, const Picture& picture, c
     const NodeShape* to = picture.node(ref.to);
     if (!from || !to || from == to)
         return;
-    const LinkShape link = drawn != picture.links.end() ? *drawn : linkBetween(*from, *to);
+    const LinkShape link = drawn != picture.links.end() ? *drawn : linkIn(picture, *from, *to);
     const QColor color = m_theme.color(link.cut || link.held ? ColorRole::Fault : ColorRole::Accent);
     drawLink(painter, link, color, 2.4);
     // Each direction is a link of its own: its head says which one is meant.

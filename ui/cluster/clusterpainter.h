@@ -106,7 +106,9 @@ private:
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
     void drawLogMarks(QPainter& painter, const NodeShape& node);
     void drawGround(QPainter& painter, QSizeF size) const;
-    void drawFrame(QPainter& painter, const FrameShape& frame, double scale) const;
+    void drawFrame(QPainter& painter, const FrameShape& frame) const;
+    void drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale);
+    void stampOn(QPainter& painter, const Words& words, const QColor& ground, double scale);
     void drawPair(QPainter& painter, const PairShape& pair) const;
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
     void keepRibbons(const Picture& picture);

@@ -134,7 +134,7 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
                 continue;
             if (!mesh && !leads && !effect.isTargeted)
                 continue;
-            LinkShape link = linkBetween(from, to);
+            LinkShape link = linkIn(picture, from, to);
             link.cut = effect.state == LinkState::Blocked;
             link.held = effect.state == LinkState::Held;
             link.impaired = effect.isTargeted && !link.cut && !link.held;
@@ -191,6 +191,25 @@ LinkShape linkBetween(const NodeShape& from, const NodeShape& to)
     link.start = from.center + along * (from.radius * 1.12) + link.aside;
     link.end = to.center - along * (to.radius * 1.12) + link.aside;
     link.control = (link.start + link.end) / 2;
+    return link;
+}
+
+// Nodes in boxes stand in rows. A lane bends more for each node that it passes, so that two lanes never hide each other.
+LinkShape linkIn(const Picture& picture, const NodeShape& from, const NodeShape& to)
+{
+    constexpr double bendForEach = 1.6, mostBend = 5; // in radii
+    LinkShape link = linkBetween(from, to);
+    if (picture.frames.empty())
+        return link;
+    const QPointF way = to.center - from.center, middle = (from.center + to.center) / 2;
+    const double length = std::max(1.0, lengthOf(way));
+    const QPointF across = QPointF(-way.y(), way.x()) / length;
+    const auto passed = std::ranges::count_if(picture.nodes, [&](const NodeShape& node) {
+        const QPointF off = node.center - middle;
+        return std::abs(QPointF::dotProduct(off, across)) < node.radius / 2 && lengthOf(off) < length / 2 - node.radius;
+    });
+    const QPointF inward = picture.middle - middle + QPointF(0.1, 0.2); // never exactly along the lane
+    link.control += across * std::copysign(std::min(mostBend, bendForEach * static_cast<double>(passed)) * from.radius, QPointF::dotProduct(inward, across));
     return link;
 }
 
@@ -343,7 +362,7 @@ void addFocusLink(Picture& picture, const ClusterState& state, const scene::Scen
     const NodeShape* from = picture.node(isOfPacket ? scene.focus.from : scene.strip->request.from);
     const NodeShape* to = picture.node(isOfPacket ? scene.focus.to : scene.strip->request.to);
     if (from && to && from != to && !state.isCut(from->id, to->id))
-        picture.focusLink = FocusLink{linkBetween(*from, *to).centered(), from->term};
+        picture.focusLink = FocusLink{linkIn(picture, *from, *to).centered(), from->term};
 }
 
 void putNodes(Picture& picture, const Placement& placement, const Look& look)

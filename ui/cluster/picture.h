@@ -106,7 +106,7 @@ struct NodeShape {
 
 struct LinkShape { // one direction
     raft::NodeId from, to;
-    QPointF start, control, end; // a quadratic curve from rim to rim; only the clients' lines bend
+    QPointF start, control, end; // a quadratic curve from rim to rim; most are straight
     QPointF aside;               // from the line between the two nodes to this lane
     bool isTwoWay = false;       // The opposite direction looks the same, so one line stands for both.
     bool cut = false;
@@ -329,5 +329,7 @@ void enlarge(PacketShape& packet, const scene::Cargo& cargo, double scale);
 
 // The way that packets from one node to another fly along; each direction has a lane of its own.
 LinkShape linkBetween(const NodeShape& from, const NodeShape& to);
+// The same, but it bends if other nodes of the picture's data centers stand on it.
+LinkShape linkIn(const Picture& picture, const NodeShape& from, const NodeShape& to);
 
 } // namespace ui::picture

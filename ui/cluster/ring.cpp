@@ -55,7 +55,10 @@ void spread(Placement& placement, const std::vector<QPointF>& places, QSizeF siz
     constexpr double usualAspect = 1.45, flattestAspect = 2.6, usefulHalfWidth = 250;
     const double widest = std::ranges::max(places, {}, &QPointF::x).x();
     const double span = 1 + std::ranges::max(places, {}, &QPointF::y).y();
-    const double height = std::max(0.0, size.height() - room.top - room.bottom);
+    constexpr double lowestWithMargins = 360, widestMargin = 14;
+    const double spare = std::clamp((size.height() - lowestWithMargins) / 10, 0.0, widestMargin);
+    room.top += spare;
+    const double height = std::max(0.0, size.height() - room.top - room.bottom - spare);
     double down = span > 0 ? height / span : 0;
     double across = std::clamp(usefulHalfWidth * placement.scale, down * usualAspect, down * flattestAspect);
     if (widest > upright)

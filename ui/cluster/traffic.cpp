@@ -84,7 +84,7 @@ public:
     {
         const auto [lane, isNew] = m_lanes.try_emplace(number);
         if (isNew)
-            lane->second = linkBetween(m_picture.nodes[number / m_picture.nodes.size()], m_picture.nodes[number % m_picture.nodes.size()]);
+            lane->second = linkIn(m_picture, m_picture.nodes[number / m_picture.nodes.size()], m_picture.nodes[number % m_picture.nodes.size()]);
         return lane->second;
     }
     // Where the wall or the gate of a link stands.

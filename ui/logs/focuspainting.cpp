@@ -36,7 +36,7 @@ void LogsPainter::drawOverwritten(const RowShape& row) const
             m_painter.setOpacity(0.5 * row.overwriteStrength);
             drawBody(cell);
         } else {
-            const double above = (m_measures.rowHeight - m_measures.cell) / 2;
+            const double above = std::min(m_theme.scaled(8), (m_measures.rowHeight - m_measures.cell) / 2);
             const double side =
                 std::min({m_theme.scaled(20), 0.42 * m_measures.cellWidth, 0.24 * m_measures.cell + above});
             struck = {cell.rect.right() + 1 - side, cell.rect.top() - above, side, side};

@@ -27,6 +27,11 @@ struct Footer {
     double lowestRow = 0; // that it may leave
 };
 
+double typeFor(double cell, const Theme& theme)
+{
+    return std::floor(std::min(0.8 * cell, std::clamp(0.38 * cell, theme.scaled(12), theme.scaled(17))));
+}
+
 void fitHeights(Measures& measures, const Contents& contents, const Theme& theme, double height)
 {
     constexpr std::array footers{Footer{2, true, 30}, Footer{1, true, 24}, Footer{1, false, 18}, Footer{}};
@@ -47,8 +52,7 @@ void fitHeights(Measures& measures, const Contents& contents, const Theme& theme
         std::round(std::clamp(rowIn(contents.rows), lowest, std::max(lowest, theme.scaled(tallestRow))));
     measures.cell =
         measures.rowHeight - std::round(measures.rowHeight * 0.26); // The rest holds the leader's marks.
-    measures.type = std::floor(
-        std::min(0.8 * measures.cell, std::clamp(0.38 * measures.cell, theme.scaled(12), theme.scaled(17))));
+    measures.type = typeFor(measures.cell, theme);
 }
 
 // Short logs get wider cells, which fill the room. They leave columns empty only if the widest command fits.
@@ -128,23 +132,32 @@ Measures measuresFor(const Contents& contents, const Theme& theme, QSizeF room, 
 
     const QFont small = theme.font(FontRole::Small);
     const double margins = theme.scaled(cellMargins);
-    const double digits = widthOf(termFont(theme, measures.type), text::of(contents.highestTerm));
-    const double named = widthOf(theme.font(FontRole::Caption), termWord()) + digits;
-    const bool hasTwoLines = measures.cell >= measures.type + theme.scaled(17);
-    const double beforeCommand = margins + (hasTwoLines ? 0 : named + margins);
+    const auto hasTwoLines = [&] { return measures.cell >= measures.type + theme.scaled(17); };
+    const auto digits = [&] {
+        return widthOf(termFont(theme, measures.type), text::of(contents.highestTerm));
+    };
+    const auto named = [&] {
+        return widthOf(theme.font(FontRole::Caption), termWord()) + digits() + margins;
+    };
+    const auto beforeCommand = [&] { return margins + (hasTwoLines() ? 0 : named()); };
     const double command = widthOf(small, contents.longestCommand);
-    fitWidths(measures, contents.last, theme, room.width(), command > 0 ? command + beforeCommand : 0, zoom);
-
+    fitWidths(measures, contents.last, theme, room.width(), command > 0 ? command + beforeCommand() : 0,
+              zoom);
+    if (const double tallest = std::max(1.25 * measures.cellWidth, theme.size(SizeRole::LogCell));
+        measures.cell > tallest) {
+        measures.cell = std::floor(tallest);
+        measures.type = typeFor(measures.cell, theme);
+    }
     Notation& notation = measures.notation;
-    notation.namesTerm = measures.cellWidth >= named + margins && measures.cell >= theme.scaled(14);
-    const double forCommand = measures.cellWidth - beforeCommand;
+    notation.namesTerm = measures.cellWidth >= named() && measures.cell >= theme.scaled(14);
+    const double forCommand = measures.cellWidth - beforeCommand();
     const double least =
         std::min(widthOf(small, shortened(contents.longestCommand)), theme.scaled(shortestElided));
     if (notation.namesTerm && command > 0 && forCommand >= least)
-        notation.command = hasTwoLines ? Below : Beside;
+        notation.command = hasTwoLines() ? Below : Beside;
     notation.shortens = forCommand < command;
-    if (digits > measures.cellWidth - 3) // A term of several digits gets a smaller type.
-        measures.type = std::floor(measures.type * (measures.cellWidth - 3) / digits);
+    if (digits() > measures.cellWidth - 3) // A term of several digits gets a smaller type.
+        measures.type = std::floor(measures.type * (measures.cellWidth - 3) / digits());
     notation.hasTerm = measures.type >= smallestType;
     measures.skipped = skippedFor(contents.last);
     return measures;

@@ -4,7 +4,7 @@
 #include "raftcore/analysis/narration/scenelabels.h"
 #include "ui/theme/theme.h"
 
-// The sizes of the grid of logs, in pixels. Its heights follow from the room and the number of nodes alone, so no row
+// The sizes of the grid of logs, in pixels. The heights of its rows follow from the room and the number of nodes alone, so no row
 // moves while a run goes on. Its cells get narrower as the logs grow.
 namespace ui::logs {
 

@@ -234,7 +234,7 @@ Weight Narrator::weightOf(const Event& event) const
             [](const Paused&) { return Weight::Headline; },
             [](const Resumed&) { return Weight::Headline; },
             [&](const RoleChanged& e) { return headlineIf(e.to != Role::Follower || e.from == Role::Leader); },
-            [&](const VoteDecided& e) { return headlineIf(e.candidate != event.node && (!e.pre || !e.granted)); },
+            [&](const VoteDecided& e) { return headlineIf(e.candidate != event.node && (!e.pre || !e.granted) && !std::holds_alternative<raft::why::VoteRepeated>(e.why)); },
             [](const TermChanged&) { return Weight::Normal; },
             [](const LogTruncated&) { return Weight::Headline; },
             [](const CommitAdvanced& e) {

@@ -234,7 +234,7 @@ Text progressWords(const raft::NodeId& leader, const raft::NodeId& follower, Ind
 
 Text progressWords(const raft::NodeId& leader)
 {
-    return ReplicationTr::tr("%1 keeps for each follower: ● matchIndex, ▲ nextIndex").arg(text::of(leader));
+    return ReplicationTr::tr("%1 keeps for its followers: ● matchIndex, ▲ nextIndex").arg(text::of(leader));
 }
 
 Text aboutMatchIndex()

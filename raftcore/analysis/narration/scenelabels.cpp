@@ -155,6 +155,15 @@ private:
         return found != asked.end() ? ifLeading(*found) : m_state.leader();
     }
 
+    // Once its sender has committed its entries, that is the news.
+    [[nodiscard]] bool isOvertaken(const Overlay& request) const
+    {
+        const auto commit = m_viewing.news.commits.find(request.from);
+        const raft::Index last = request.prevLogIndex + request.entries.size();
+        return request.verdict == Overlay::Verdict::Match && commit != m_viewing.news.commits.end()
+            && commit->second.first <= last && last <= commit->second.last;
+    }
+
     // The packet in focus, or else the one of its nodes that tells the most.
     [[nodiscard]] std::optional<Overlay> requestInFocus() const
     {
@@ -169,7 +178,8 @@ private:
         };
         for (const auto& [to, recent] : recentOverlays(m_state, header, m_viewing.playhead)) {
             const Overlay handled = withConflict(recent, m_viewing.news);
-            if (m_focus.covers(handled.from, to) && (!best || rankOf(handled) > rankOf(*best)))
+            if (m_focus.covers(handled.from, to) && !isOvertaken(handled)
+                && (!best || rankOf(handled) > rankOf(*best)))
                 best = handled;
         }
         for (auto each = m_state.inFlight.begin(); !best && each != m_state.inFlight.end(); ++each) {
@@ -200,29 +210,36 @@ private:
         for (const CommitCount& count : commitCountsOf(leader, m_state, m_focus.index)) {
             const bool canBeRead = m_viewing.isSlow || m_focus.source == Focus::Source::User
                 || count.isBlocked || !raft::index::canCommit(m_state, leader);
+            if (count.isBlocked
+                && m_scene.strip) // More copies would not commit it, so it is beside the point.
+                continue;
             const auto kind = count.isBlocked ? LogNote::Kind::BlockedCount : LogNote::Kind::Count;
             if (canBeRead && addLogNote(kind, count.words) && !m_scene.counted && !m_scene.strip)
                 m_scene.counted = count;
         }
     }
 
-    // A leader in focus shows its indexes only while a follower is behind, because they say nothing new otherwise.
+    // A leader that the user has chosen shows its indexes for all followers. Otherwise they appear for the receiver in
+    // the strip, or for the followers that are pointed out.
+    [[nodiscard]] bool showsProgress(const NodeState& leader, const raft::NodeId& follower) const
+    {
+        if (m_focus.hasLink())
+            return m_focus.covers(leader.id, follower);
+        if (m_focus.source == Focus::Source::User && m_focus.has(leader.id))
+            return true;
+        if (m_scene.strip && m_scene.strip->request.from == leader.id)
+            return m_scene.strip->request.to == follower;
+        return m_focus.source != Focus::Source::Usual && m_focus.has(follower);
+    }
+
     void addProgress(const NodeState& leader)
     {
-        if (!m_viewing.isSlow && m_focus.source != Focus::Source::User)
-            return;
         std::vector<ProgressMark> marks;
-        bool isWorthIt = m_focus.source == Focus::Source::User;
         for (const raft::trace::ProgressView& peer : leader.progress) {
-            const bool isMeant = m_scene.strip
-                ? m_scene.strip->request.from == leader.id && m_scene.strip->request.to == peer.peer
-                : m_focus.covers(leader.id, peer.peer);
-            if (!isMeant || peer.peer == leader.id)
-                continue;
-            marks.push_back({peer.peer, std::max(peer.next, raft::Index(1)), peer.match});
-            isWorthIt = isWorthIt || peer.match != leader.log.lastIndex() || m_focus.has(peer.peer);
+            if (peer.peer != leader.id && showsProgress(leader, peer.peer))
+                marks.push_back({peer.peer, std::max(peer.next, raft::Index(1)), peer.match});
         }
-        if (marks.empty() || !isWorthIt || leader.log.lastIndex().isZero())
+        if (marks.empty() || leader.log.lastIndex().isZero())
             return;
         const Text words = marks.size() == 1
             ? progressWords(leader.id, marks.front().follower, marks.front().match, marks.front().next)

@@ -82,7 +82,7 @@ private Q_SLOTS:
                 QVERIFY(empty.headerHeight + static_cast<double>(nodes) * empty.rowHeight + empty.footer() <= height);
                 for (const std::uint64_t last : {3U, 12U, 30U, 5'000U}) {
                     const logs::Measures now = logs::measuresFor({nodes, Index(last), Term(last), "S1", "set x 10"}, theme, {500, height});
-                    QCOMPARE(std::tuple(now.rowHeight, now.cell, now.footer()), std::tuple(empty.rowHeight, empty.cell, empty.footer()));
+                    QCOMPARE(std::tuple(now.rowHeight, now.footer()), std::tuple(empty.rowHeight, empty.footer()));
                 }
             }
         }
