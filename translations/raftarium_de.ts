@@ -20194,7 +20194,7 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>held</source>
         <comment>the links between two data centers</comment>
-        <translation>aufgehalten</translation>
+        <translation>zurückgehalten</translation>
     </message>
     <message>
         <source>cut</source>
@@ -20203,11 +20203,11 @@ hat Index %1 und Term %2</translation>
     </message>
     <message>
         <source>With the present voters and faults, the cluster survives its loss.</source>
-        <translation>Mit den jetzigen Stimmberechtigten und Störungen übersteht der Cluster seinen Ausfall.</translation>
+        <translation>Mit den jetzigen Votern und Störungen übersteht der Cluster seinen Ausfall.</translation>
     </message>
     <message>
         <source>With the present voters and faults, its loss stops the cluster.</source>
-        <translation>Mit den jetzigen Stimmberechtigten und Störungen legt sein Ausfall den Cluster still.</translation>
+        <translation>Mit den jetzigen Votern und Störungen legt sein Ausfall den Cluster still.</translation>
     </message>
     <message>
         <source>No packet gets from %1 to %2, or back.</source>
