@@ -36,7 +36,7 @@ constexpr double captionScale = 1.4; // of the heading: it is read from the last
 
 // These lengths are the same in every lesson, so that Back and Next are too. They are pixels at the usual text size.
 constexpr int nextWidth = 160; // for the labels of the course, in each language
-constexpr int barHeight = 176; // for the longest question of the course, with its answers
+constexpr int barHeight = 168; // for the longest question of the course, with its answers
 
 bool isSolutionShown(const Question& question, int chosen)
 {
@@ -57,10 +57,10 @@ bool hasUnmetCheck(const Caption& caption)
     return !std::ranges::all_of(caption.expected, &Expected::isMet);
 }
 
-// A projector has width to spare, but the checks behind an answer need all of the height.
-QString detailsOf(const Caption& caption, bool isPresenting)
+// A bar across the window has width to spare, but the answers and their explanation need all of its height.
+QString detailsOf(const Caption& caption, bool isAcross)
 {
-    return isPresenting && caption.question ? QString(caption.why).replace(u'\n', QStringLiteral("  ·  ")) : caption.why;
+    return isAcross && caption.question ? QString(caption.why).replace(u'\n', QStringLiteral("  ·  ")) : caption.why;
 }
 
 void color(QLabel* label, const QColor& value)
@@ -415,7 +415,7 @@ void StoryPanel::showBody()
     };
     put(m_caption, tellsStep ? m_step : captionWords());
     m_caption->setAccessibleName(m_caption->text());
-    put(m_why, tellsStep ? m_stepReasons : caption ? detailsOf(*caption, m_isPresenting) : QString());
+    put(m_why, tellsStep ? m_stepReasons : caption ? detailsOf(*caption, !isBeside()) : QString());
     showQuestion(caption);
     // What came would give the answer away.
     const bool isOpen = hasOpenQuestion();
@@ -563,10 +563,9 @@ void StoryPanel::fit()
     const int head = m_head->sizeHint().height() + margins.top() + margins.bottom() + gap;
     const int share = m_story.isOneQuestion ? 34 : 42; // in percent
     const int room = m_mostHeight > 0 ? m_mostHeight - head : parentWidget() ? parentWidget()->height() * share / 100 : QWIDGETSIZE_MAX;
-    const bool isBeside = m_story.isOneQuestion && !m_isPresenting; // It fills its panel.
     const int usual = static_cast<int>(m_themes.theme().scaled(barHeight)) - head;
     const QFont heading = m_themes.theme().font(FontRole::Heading), least = m_themes.theme().font(FontRole::BodyStrong);
-    m_caption->setFont(isBeside ? least : m_isPresenting ? heading : enlarged(heading, captionScale));
+    m_caption->setFont(isBeside() ? least : m_isPresenting ? heading : enlarged(heading, captionScale));
     // The length of an explanation would give the answer of Ask me away.
     const int wanted = m_story.isOneQuestion ? room : m_isPresenting ? heightOfStory() : usual;
     const int height = std::max(m_caption->fontMetrics().lineSpacing(), std::min(wanted, room));
@@ -574,13 +573,13 @@ void StoryPanel::fit()
     shown.text = m_caption->text();
     shown.why = m_why->text();
     for (const QFont& smaller : {heading, least}) { // rather than line by line
-        if (!isBeside && !m_isPresenting && heightOf(shown, m_answersWidth) > height)
+        if (!isBeside() && !m_isPresenting && heightOf(shown, m_answersWidth) > height)
             m_caption->setFont(smaller);
     }
     const bool hasText = m_position.place == Place::Story || m_narrator;
     const int whole = head + (hasText ? height : 0);
-    setMinimumHeight(isBeside ? 0 : whole);
-    setMaximumHeight(isBeside ? QWIDGETSIZE_MAX : whole);
+    setMinimumHeight(isBeside() ? 0 : whole);
+    setMaximumHeight(isBeside() ? QWIDGETSIZE_MAX : whole);
     Q_EMIT textHeightChanged(height);
 }
 
@@ -600,7 +599,7 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     };
     const int task = caption.task.isEmpty() ? 0 : m_task->sizeHint().height() + gap;
     const int endings = caption.isEnd && m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
-    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, detailsOf(caption, m_isPresenting)) + task + endings;
+    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, detailsOf(caption, !isBeside())) + task + endings;
     int checks = 0;
     if (hasUnmetCheck(caption)) {
         QTextDocument list;

@@ -87,6 +87,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    bool isBeside() const { return m_story.isOneQuestion && !m_isPresenting; } // It fills the panel Task.
     int heightOfStory() const;
     int heightOf(const Caption& caption, int wide) const;
     void makeHead();

@@ -74,7 +74,7 @@ private Q_SLOTS:
                 QVERIFY(left.why.contains(u'\n'));
                 room.emplace();
                 QVERIFY(opensWith(*room, "Continue lesson 3.10"));
-                QVERIFY(eventually([&] { return room->shows(left.why); }));
+                QVERIFY(eventually([&] { return room->shows(QString(left.why).replace(u'\n', "  ·  ")); }));
             }
             QVERIFY(finish(*room, numbers.last() != "3.5"));
             QVERIFY(room->shows(QStringLiteral("%1 of 16 on the path").arg(stop)));
