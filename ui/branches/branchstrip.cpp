@@ -131,8 +131,10 @@ void BranchStrip::paintEvent(QPaintEvent*)
         }
     }
     QRegion names;
-    for (const BranchShape& shape : layout.branches) // upon all lines: none runs through a name
-        names += drawName(painter, shape).toAlignedRect();
+    for (const BranchShape& shape : layout.branches) { // upon all lines: none runs through a name
+        if (const double middle = shape.area.center().y(); middle > 0 && middle < height()) // The padding would show the edge of a name.
+            names += drawName(painter, shape).toAlignedRect();
+    }
     drawParting(painter, names);
     painter.setRenderHint(QPainter::Antialiasing);
     const double x = m_span.xOf(m_session.playhead());
