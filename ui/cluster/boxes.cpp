@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <set>
 
 namespace ui::picture {
 
@@ -113,12 +114,17 @@ Placement fittedBoxes(const Letters& letters, std::size_t boxes, std::size_t ful
         std::clamp(std::min(size.width(), size.height()) * 0.08, 13.0, 38 * std::sqrt(letters.scale));
     const QRectF area = QRectF(QPointF(), size).adjusted(boxMargin, boxMargin, -boxMargin, -boxMargin);
     const std::vector<QPointF> places = slotsFor(boxes, size);
+    std::set<double> heights;
+    for (const QPointF place : places)
+        heights.insert(place.y());
+    const auto levels =
+        static_cast<int>(heights.size()); // Boxes that reached into another level would look tangled.
     Placement best;
     static_cast<Letters&>(best) = letters;
     best.boxes = boxesAt(places, area.size() / static_cast<double>(boxes + 1), area);
     std::pair bestWorth(0.0, 0.0);
     for (int across = 1; across <= steps; ++across) {
-        for (int down = 1; down <= steps; ++down) {
+        for (int down = 1; down <= steps / levels; ++down) {
             const QSizeF box(area.width() * across / steps, area.height() * down / steps);
             const double radius = radiusInRows(fullest, insideOf({{}, box}, letters.scale).size(), letters);
             const bool hasTitleRoom = box.width() >= std::min(narrowest * letters.scale, area.width() / 4);

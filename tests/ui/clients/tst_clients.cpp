@@ -127,6 +127,12 @@ private Q_SLOTS:
             store.forEach(1, n, [&state](const Event& event) { return state.apply(event), true; });
             QCOMPARE(watch.tell(state, store, 1), QStringLiteral("“set x %2” is pending: ") + QLatin1String(reason));
         }
+
+        ClusterState overtaken(builder.header); // A later leader has committed it.
+        store.forEach(1, steppedDown, [&overtaken](const Event& event) { return overtaken.apply(event), true; });
+        overtaken.nodes.at(1).log = overtaken.nodes[0].log;
+        overtaken.nodes[1].commitIndex = Index(1);
+        QVERIFY(watch.tell(overtaken, store, 1).endsWith(u"entry 1 is committed, but S1 does not know that yet."));
     }
 
     void historiesAreIntervalsAndOverlapsAreStacked()

@@ -166,6 +166,96 @@ private Q_SLOTS:
         QVERIFY2(named > 0 && landing > 0 && fading > 0, qPrintable(QStringLiteral("%1 %2 %3").arg(named).arg(landing).arg(fading)));
     }
 
+    void pausingChangesNothing()
+    {
+        ThemeManager themes;
+        ActionRegistry actions(themes);
+        Session session;
+        session.open(nullptr, trace);
+        ClusterView view(session, themes, actions);
+        LogsView logs(session, themes);
+        view.resize(700, 450);
+        logs.resize(500, 450);
+        logs.show();
+        int ribbons = 0, names = 0;
+        for (const double rate : {0.01, 0.04, 0.2, 1.0}) {
+            session.setRate(rate);
+            for (int part = 1; part < 12; ++part) {
+                session.seek(trace->lastTime() * part / 12);
+                session.play();
+                QVERIFY(session.isRunning());
+                view.grab();
+                const picture::Picture running = view.shownPicture();
+                const QImage grid = logs.grab().toImage();
+                session.pause();
+                view.grab();
+                QVERIFY(view.shownPicture() == running && logs.grab().toImage() == grid);
+                ribbons += running.ribbons.empty() ? 0 : 1;
+                names += view.sceneNow().packetNames.empty() ? 0 : 1;
+            }
+        }
+        QVERIFY(ribbons > 0 && names > 0);
+    }
+
+    // Only the right half has a partition, a notice and a sixth node.
+    void bothHalvesOfAComparisonHaveOneLayout()
+    {
+        using namespace raft::trace;
+        ThemeManager themes;
+        ActionRegistry actions(themes);
+        themes.setMotion(MotionPreference::Reduced);
+        std::array<Session, 2> sessions;
+        for (Session& session : sessions) {
+            Header header = trace->header();
+            if (&session == &sessions[1]) {
+                header.nodes.emplace_back("S6");
+                header.rulesOff = {"durableVote", "electionRestriction"};
+            }
+            const auto run = std::make_shared<TraceStore>(header);
+            run->append(Time(0), NodeId("S1"), Started{});
+            if (&session == &sessions[1])
+                run->append(Time(0), {}, FaultBegan{1, fault::Partition{"free", {{NodeId("S1"), NodeId("S3")}, {NodeId("S2"), NodeId("S4"), NodeId("S5"), NodeId("S6")}}}});
+            session.open(nullptr, run);
+            session.follow();
+        }
+        ClusterView left(sessions[0], themes, actions), right(sessions[1], themes, actions);
+        right.mirror(&left);
+        for (ClusterView* view : {&left, &right}) {
+            view->resize(340, 380);
+            view->show();
+        }
+        for (ClusterView* view : {&left, &right, &left})
+            view->grab();
+        QVERIFY(right.shownPicture().band > 0 && !right.shownPicture().sides.empty());
+        for (const picture::NodeShape& node : left.shownPicture().nodes) {
+            const picture::NodeShape& twin = *right.shownPicture().node(node.id);
+            QCOMPARE(std::tuple(node.center, node.radius, node.room), std::tuple(twin.center, twin.radius, twin.room));
+        }
+    }
+
+    void theNodesHaveRowsOnlyWhileTheLogsAreHiddenOrSomebodyAsks()
+    {
+        ThemeManager themes;
+        ActionRegistry actions(themes);
+        Session session;
+        session.open(cluster, trace);
+        ClusterView view(session, themes, actions);
+        LogsView logs(session, themes);
+        view.setLogsView(&logs, [&logs] { return logs.room(); });
+        const auto hasRows = [&view] {
+            view.grab();
+            return !view.shownPicture().nodes.at(0).logRect.isNull();
+        };
+        QVERIFY(hasRows());
+        logs.show();
+        QVERIFY(!hasRows());
+        view.setCaption(ClusterView::Caption{{}, true, true});
+        QVERIFY(hasRows());
+        view.setCaption({});
+        view.setShow({.logs = true});
+        QVERIFY(hasRows());
+    }
+
     void noLabelOfALostPacketLiesOnAClientsLineOrCard()
     {
         using namespace raft::trace;

@@ -135,6 +135,7 @@ private Q_SLOTS:
         window.session().select(ui::NodeRef{m_lab->state().leader()->id});
         window.session().bookmarks().add(m_lab->state().n, window.session().playhead(), m_awkward);
         Q_EMIT window.session().refreshed();
+        window.actions().trigger(QStringLiteral("view.smallLogs"));
         window.grab(); // The picture explains what it has last painted.
         checkToolTips(QStringLiteral("picture"), *window.centralWidget());
         for (const QDockWidget* each : window.findChildren<QDockWidget*>()) {

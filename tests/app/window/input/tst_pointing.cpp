@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(choose(picture.frames[2].room.center(), "Transfer leadership to north"),
                  "transfer leadership to S5");
         QCOMPARE(choose(picture.frames[0].room.center(), "Kill east"), "kill east");
-        QCOMPARE(QString(picture.frames[1].label.verdict), "its loss stops the cluster");
+        QCOMPARE(QString(picture.frames[1].label.verdict), "essential");
         QCOMPARE(choose(picture.frames[0].room.center(), "Restart east"), "restart east");
         QCOMPARE(choose(picture.pairs[0].room.center(), "Cut east ↔ US-west-2"),
                  "cut the link between east and US-west-2");
