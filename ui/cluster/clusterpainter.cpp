@@ -96,12 +96,7 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
         drawLayer(painter, picture);
         drawRibbons(painter, picture);
     } else {
-        painter.drawPixmap(0, 0, picture.ribbons.empty() ? m_layer : m_layerWithRibbons);
-    }
-    if (picture.focusLink) {
-        const QColor color = m_theme.termColor(picture.focusLink->term.value());
-        drawLink(painter, picture.focusLink->link, color, 2);
-        drawHead(painter, picture.focusLink->link, 1, color);
+        painter.drawPixmap(0, 0, picture.ribbons.empty() && !picture.focusLink ? m_layer : m_layerWithRibbons);
     }
     drawLosses(painter, picture);
     drawRequestLines(painter, picture);
@@ -153,6 +148,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
         return;
     m_resting = std::move(now);
     m_ribbons.clear();
+    m_focusLink.reset();
     m_layer = QPixmap((picture.size * ratio).toSize());
     m_layer.setDevicePixelRatio(ratio);
     QPainter painter(&m_layer);

@@ -34,7 +34,6 @@ struct PacketLabel { // the name of a message, or why it was lost
     QString words;
     FontRole font = FontRole::Caption;
     ColorRole color = ColorRole::Text;
-    double opacity = 1;
 };
 
 // Draws a picture. What rests (ground, sides, links) is kept in a pixmap; the rest is drawn anew each frame.
@@ -112,7 +111,7 @@ private:
     void drawPair(QPainter& painter, const PairShape& pair) const;
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
     void keepRibbons(const Picture& picture);
-    void drawRibbons(QPainter& painter, const Picture& picture) const;
+    void drawRibbons(QPainter& painter, const Picture& picture) const; // and the link in focus
     void drawLosses(QPainter& painter, const Picture& picture) const;
     void drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight);
     void drawGlow(QPainter& painter, const NodeShape& node);
@@ -150,6 +149,7 @@ private:
     QPixmap m_layer;
     QPixmap m_layerWithRibbons; // of these:
     std::vector<RibbonShape> m_ribbons;
+    std::optional<FocusLink> m_focusLink;
     std::vector<PacketLabel> m_labels; // of the frame, which is painted in several parts
     QRectF m_exposed;                 // what paint() repaints; empty for everything
     std::optional<Resting> m_resting;

@@ -102,7 +102,7 @@ void drawOverwrittenSample(QPainter& painter, const Theme& theme)
 void drawNextIndexSample(QPainter& painter, const Theme& theme)
 {
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme.color(ColorRole::Accent));
+    painter.setBrush(theme.color(ColorRole::Text));
     painter.drawPolygon(QPolygonF{{QPointF(-7, 6), QPointF(7, 6), QPointF(0, -6)}});
 }
 

@@ -75,9 +75,11 @@ void ClusterPainter::keepRibbons(const Picture& picture)
         return a.lane == b.lane && a.term == b.term && a.reach() == b.reach()
             && (isFine ? a.faint == b.faint : std::abs(widthOf(a) / widthOf(b) - 1) < unnoticed);
     };
-    if (picture.ribbons.empty() || std::ranges::equal(picture.ribbons, m_ribbons, looksAlike))
+    if ((picture.ribbons.empty() && !picture.focusLink)
+        || (picture.focusLink == m_focusLink && std::ranges::equal(picture.ribbons, m_ribbons, looksAlike)))
         return;
     m_ribbons = picture.ribbons;
+    m_focusLink = picture.focusLink;
     m_layerWithRibbons = m_layer;
     QPainter painter(&m_layerWithRibbons);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -90,6 +92,11 @@ void ClusterPainter::drawRibbons(QPainter& painter, const Picture& picture) cons
     const auto draw = hasHairlines(picture) && !m_shapesOnly ? drawRibbonAsLine : drawRibbon;
     for (const RibbonShape& ribbon : picture.ribbons)
         draw(painter, ribbon, m_theme.termColor(ribbon.term.value()), calm);
+    if (picture.focusLink) {
+        const QColor color = m_theme.termColor(picture.focusLink->term.value());
+        drawLink(painter, picture.focusLink->link, color, 2);
+        drawHead(painter, picture.focusLink->link, 1, color);
+    }
 }
 
 void ClusterPainter::drawLosses(QPainter& painter, const Picture& picture) const

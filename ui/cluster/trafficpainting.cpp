@@ -122,11 +122,9 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (highlight.paused && needsArrow(packet) && picture.packets.size() < 60)
             drawArrow(painter, packet);
     }
-    for (const PacketLabel& label : m_labels) {
-        painter.setOpacity(label.opacity);
-        stampWords(painter, label.room, label.words, label.font, label.color);
-    }
     painter.setOpacity(1.0);
+    for (const PacketLabel& label : m_labels)
+        stampWords(painter, label.room, label.words, label.font, label.color);
     for (const PacketShape& packet : picture.packets)
         drawFields(painter, picture, packet);
 }
@@ -184,7 +182,7 @@ std::vector<PacketLabel> ClusterPainter::labelsOfPackets(const Picture& picture)
             if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
                 continue;
             taken.push_back(room);
-            labels.push_back({room, packet.name, font, isLost ? ColorRole::Fault : ColorRole::Text, opacityOf(packet)});
+            labels.push_back({room, packet.name, font, isLost ? ColorRole::Fault : ColorRole::Text});
             break;
         }
     }

@@ -183,7 +183,8 @@ Text titleOf(const Overlay& overlay)
     const auto kind =
         overlay.entries.empty() ? raft::MessageKind::Heartbeat : raft::MessageKind::AppendEntries;
     return ReplicationTr::tr("%1 from %2 to %3", "a message, two nodes")
-        .arg(Narrator::messageName(kind), text::of(overlay.from), text::of(overlay.to));
+        .arg(Narrator::messageName(kind), text::of(overlay.from), text::of(overlay.to))
+        .capitalized();
 }
 
 Text checkWords(const Overlay& overlay)

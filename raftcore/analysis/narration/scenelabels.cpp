@@ -184,7 +184,8 @@ private:
         }
         for (auto each = m_state.inFlight.begin(); !best && each != m_state.inFlight.end(); ++each) {
             const raft::trace::PacketState& packet = each->second;
-            if (packet.msg && !isRoutine(*packet.msg) && m_focus.covers(packet.from, packet.to))
+            if (packet.msg && !isRoutine(*packet.msg) && m_focus.covers(packet.from, packet.to)
+                && !m_state.isCut(packet.from, packet.to))
                 best = overlayOf(packet.id, m_state, header);
         }
         return best;

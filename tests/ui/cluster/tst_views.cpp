@@ -197,7 +197,7 @@ private Q_SLOTS:
         QVERIFY(ribbons > 0 && names > 0);
     }
 
-    // Only the right half has a partition, a notice and a sixth node.
+    // Only the right half has a partition, cards and a sixth node.
     void bothHalvesOfAComparisonHaveOneLayout()
     {
         using namespace raft::trace;
@@ -213,6 +213,11 @@ private Q_SLOTS:
             }
             const auto run = std::make_shared<TraceStore>(header);
             run->append(Time(0), NodeId("S1"), Started{});
+            Requested request;
+            request.client = "a client with a long name";
+            request.entries = {"set a long key to a long value"};
+            if (&session == &sessions[1])
+                run->append(Time(0), NodeId("S1"), request);
             if (&session == &sessions[1])
                 run->append(Time(0), {}, FaultBegan{1, fault::Partition{"free", {{NodeId("S1"), NodeId("S3")}, {NodeId("S2"), NodeId("S4"), NodeId("S5"), NodeId("S6")}}}});
             session.open(nullptr, run);
@@ -220,17 +225,22 @@ private Q_SLOTS:
         }
         ClusterView left(sessions[0], themes, actions), right(sessions[1], themes, actions);
         right.mirror(&left);
-        for (ClusterView* view : {&left, &right}) {
-            view->resize(340, 380);
-            view->show();
+        left.show();
+        right.show();
+        int bands = 0;
+        for (int width = 260; width <= 700; width += 40) {
+            for (ClusterView* view : {&left, &right, &left}) {
+                view->resize(width, 380);
+                view->grab();
+            }
+            bands += right.shownPicture().band > 0 ? 1 : 0;
+            QVERIFY(!right.shownPicture().sides.empty() && !right.shownPicture().notices.empty());
+            for (const picture::NodeShape& node : left.shownPicture().nodes) {
+                const picture::NodeShape& twin = *right.shownPicture().node(node.id);
+                QCOMPARE(std::tuple(node.center, node.radius, node.room), std::tuple(twin.center, twin.radius, twin.room));
+            }
         }
-        for (ClusterView* view : {&left, &right, &left})
-            view->grab();
-        QVERIFY(right.shownPicture().band > 0 && !right.shownPicture().sides.empty());
-        for (const picture::NodeShape& node : left.shownPicture().nodes) {
-            const picture::NodeShape& twin = *right.shownPicture().node(node.id);
-            QCOMPARE(std::tuple(node.center, node.radius, node.room), std::tuple(twin.center, twin.radius, twin.room));
-        }
+        QVERIFY(bands > 0);
     }
 
     void theNodesHaveRowsOnlyWhileTheLogsAreHiddenOrSomebodyAsks()
