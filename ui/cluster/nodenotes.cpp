@@ -10,7 +10,7 @@ namespace ui::picture {
 
 void addNodeNotes(Picture& picture, const scene::Scene& scene)
 {
-    constexpr double widest = 150; // at scale 1; "1 vote; a majority is 3" fits
+    constexpr double widest = 190; // at scale 1; "12 pre-votes; a majority is 13" fits
     constexpr double gap = 3;
     if (scene.nodeNotes.empty())
         return;

@@ -137,7 +137,7 @@ Measures measuresFor(const Contents& contents, const Theme& theme, QSizeF room, 
         return widthOf(termFont(theme, measures.type), text::of(contents.highestTerm));
     };
     const auto named = [&] {
-        return widthOf(theme.font(FontRole::Caption), termWord()) + digits() + margins;
+        return widthOf(theme.font(FontRole::Caption), termWord()) + digits() + 1.5 * margins;
     };
     const auto beforeCommand = [&] { return margins + (hasTwoLines() ? 0 : named()); };
     const double command = widthOf(small, contents.longestCommand);

@@ -101,7 +101,7 @@ TextList answersOf(const NodeState& node, const ClusterState& state)
             && node.currentTerm == candidate.currentTerm && !isPlayedByMoves(state))
             granted = SceneTr::tr("voted for %1").arg(text::of(candidate.id));
     }
-    return {isCampaigning(node) ? Text() : granted, denial};
+    return {granted, denial};
 }
 
 Text remarkOn(const NodeState& node, const raft::Configuration* members)
@@ -161,11 +161,13 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
 Text noteOf(const NodeState& node, const ClusterState& state, bool knowsVotes)
 {
     const raft::Configuration* members = state.members();
-    TextList lines = node.up && knowsVotes ? answersOf(node, state) : TextList();
+    TextList lines;
     if (knowsVotes && isCampaigning(node)) {
         const raft::Configuration& own =
             members != nullptr ? node.configurationOr(*members) : node.configuration;
-        lines.front() = tallyOf(node, own, state.rulesOf(node.id));
+        lines = {tallyOf(node, own, state.rulesOf(node.id))};
+    } else if (knowsVotes && node.up) {
+        lines = answersOf(node, state);
     }
     lines.push_back(remarkOn(node, members));
     std::erase(lines, Text());

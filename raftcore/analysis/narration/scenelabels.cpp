@@ -132,9 +132,11 @@ private:
             else if (!words.isEmpty())
                 notes.push_back({words, {id}});
         }
-        for (const auto& [words, nodes] : notes) {
+        for (auto& [words, nodes] : notes) {
+            const raft::NodeId first = nodes.front();
+            std::ranges::sort(nodes, {}, [this](const raft::NodeId& id) { return m_state.node(id); });
             if (take())
-                m_scene.nodeNotes[nodes.front()] = nodes.size() == 1 ? words : namesOf(nodes) + ":\n" + words;
+                m_scene.nodeNotes[first] = nodes.size() == 1 ? words : namesOf(nodes) + ":\n" + words;
         }
     }
 
