@@ -37,6 +37,15 @@ const finish = () => document.body.hasAttribute("aria-busy") ? setTimeout(finish
 history.replaceState(null, "", "#elsewhere");
 addEventListener("hashchange", finish, {once: true});
 location.hash = link"""
+# The page replaces these whenever it draws, so a test must not hold one from one command to the next.
+REDRAWN = "#stage > svg *, #standings *, #client *, #logs *"
+# The page learns of a new size or scroll position only in the browser's next frame, and then draws the picture again.
+SETTLE = """const done = arguments[0];
+const look = () => [scrollY, stage.offsetWidth, stage.offsetHeight, cluster.innerHTML].join();
+const watch = before => requestAnimationFrame(() => setTimeout(() => look() === before ? done() : watch(look())));
+watch(look())"""
+MIDDLE = """const {x, y, width, height} = document.querySelector(arguments[0]).getBoundingClientRect();
+return [x + width / 2, y + height / 2]"""
 
 
 class BrowserTest(unittest.TestCase):
@@ -67,7 +76,33 @@ class BrowserTest(unittest.TestCase):
         return done.stderr if fails else done.stdout
 
     def find(self, selector):
-        return self.browser.find_element("css selector", selector)
+        """Finds nothing inside the picture or the logs. Use each() and tap() there."""
+        return self.browser.find_element("css selector", f":is({selector}):not({REDRAWN})")
+
+    def each(self, selector, value="each.textContent"):
+        """Finds elements and reads them in one command."""
+        return self.browser.execute_script(
+            f"return [...document.querySelectorAll(arguments[0])].map(each => {value})", selector)
+
+    def settle(self):
+        """Waits until the picture stands still."""
+        self.browser.execute_async_script(SETTLE)
+
+    def point(self, *places, kind="mouse"):
+        """Press at the first place, and release at the last."""
+        actions = ActionBuilder(self.browser, mouse=PointerInput(kind, kind), duration=0)
+        for i, place in enumerate(places):
+            actions.pointer_action.move_to_location(place.real, place.imag)
+            if i == 0:
+                actions.pointer_action.pointer_down()
+        actions.pointer_action.pointer_up()
+        actions.perform()
+
+    def tap(self, selector, kind="mouse"):
+        self.settle()
+        self.browser.execute_script("document.querySelector(arguments[0]).scrollIntoView({block: 'nearest'})", selector)
+        self.settle()
+        self.point(complex(*self.browser.execute_script(MIDDLE, selector)), kind=kind)
 
     def wait(self, condition):
         WebDriverWait(self.browser, 60, 0.05).until(lambda _: condition())
@@ -117,17 +152,8 @@ class CourseTest(BrowserTest):
         return [name for name, own, _, _ in self.browser.execute_script(NODES) if own == role]
 
     def places(self):
+        self.settle()
         return {name: complex(x, y) for name, _, x, y in self.browser.execute_script(NODES)}
-
-    def point(self, *places, kind="mouse"):
-        """Press at the first place, and release at the last."""
-        actions = ActionBuilder(self.browser, mouse=PointerInput(kind, kind), duration=0)
-        for i, place in enumerate(places):
-            actions.pointer_action.move_to_location(place.real, place.imag)
-            if i == 0:
-                actions.pointer_action.pointer_down()
-        actions.pointer_action.pointer_up()
-        actions.perform()
 
     def choose(self, words, within="#menu"):
         found = self.browser.execute_script(BUTTON, within, words)

@@ -47,7 +47,7 @@ class Engine(CourseTest):
         old, places = self.with_role("leader")[0], self.places()
         before, own, mate, after = (places[f"S{(int(old[1]) + i - 1) % 5 + 1}"] for i in (-1, 0, 1, 2))
         self.point((before + own) / 2, (own + after) / 2, (mate + after) / 2)
-        self.assertEqual(sorted(each.text for each in self.browser.find_elements("css selector", ".standing")),
+        self.assertEqual(sorted(self.each(".standing")),
                          ["majority, 3 of 5", "minority, 2 of 5"])
         self.play_until(lambda: len(self.with_role("leader")) == 2)
         self.assertRegex(self.find("#summary .status").text, f"S. can commit\n{old} also acts as leader")
@@ -73,8 +73,7 @@ class Engine(CourseTest):
 
     def click_ring(self, node, kind="mouse"):
         self.browser.execute_script("scrollTo(0, 0)")
-        sign = self.find(f"[data-node={node}] .ring .sign").rect
-        self.point(complex(sign["x"] + sign["width"] / 2, sign["y"] + sign["height"] / 2), kind=kind)
+        self.tap(f"[data-node={node}] .ring .sign", kind)
 
     def test_elections_by_hand(self):
         self.open(self.course, "nodes=3&rules=basic&seed=1")
@@ -82,14 +81,14 @@ class Engine(CourseTest):
         self.press("h")
         self.play_until(lambda: self.browser.execute_script("return player.time > 7e5"))
         self.assertEqual(self.find("#summary .status").text, "Cannot commit\nno leader: elections by hand")
-        self.assertEqual(self.browser.find_elements("css selector", ".timer"), [])
+        self.assertEqual(self.each(".timer"), [])
         self.click_ring("S2")
         self.assertEqual(self.with_role("candidate"), ["S2"])
         self.play_until(lambda: self.with_role("leader") == ["S2"])
         self.open(self.course, self.browser.current_url.split("#")[1])
         self.assertTrue(self.find("#by-hand").is_selected())
         self.find("#by-hand").click()
-        self.assertEqual(len(self.browser.find_elements("css selector", ".timer")), 2)
+        self.assertEqual(len(self.each(".timer")), 2)
         self.press("z")
         self.assertTrue(self.find("#by-hand").is_selected())
         self.open(self.course, "lesson=e01-choose-the-leader")
@@ -143,7 +142,7 @@ class Engine(CourseTest):
         self.find("#inspector summary").click()
         self.find("#inspector .plain").click()
         self.choose("Drop")
-        self.assertTrue(self.find("#motion .lost"))
+        self.assertTrue(self.each("#motion .lost"))
         self.press("z", "z")
         self.assertEqual(self.with_role("follower"), ["S1", "S2", "S3"])
         self.play_until(lambda: self.with_role("leader"))

@@ -453,9 +453,9 @@ class Exercises(CourseTest):
         self.open(f'<meta charset="utf-8"><iframe width="1200" height="640" sandbox="allow-scripts" srcdoc="{page}">',
                   ready="iframe")
         self.browser.switch_to.frame(0)
-        self.wait(lambda: self.find(".node"))
+        self.wait(lambda: self.each(".node"))
         self.assertIn("cannot keep your attempt", self.text("#notes"))
-        self.find(".node[data-node=S4] .term").click()
+        self.tap(".node[data-node=S4] .term")
         self.choose("Start an election")
         self.play_until(self.is_solved)
         self.find("#hand-in").click()

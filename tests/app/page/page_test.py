@@ -112,7 +112,7 @@ class Page(BrowserTest):
             self.follow(f"step={step}")
             self.assertIn(state, self.find("#client").text)
         self.open(self.cli("scenario", "export", "leader-removed"), "step=2")
-        self.assertEqual(len(self.browser.find_elements("css selector", ".node.leader")), 1)
+        self.assertEqual(len(self.each(".node.leader")), 1)
         self.open(self.cli("scenario", "export", "partial-connectivity"))
         for link, is_dated in (("step=1", False), ("t=5", True), ("step=1", False)):
             self.follow(link)
@@ -120,9 +120,9 @@ class Page(BrowserTest):
 
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
-        place = self.find("#motion .message").get_attribute("transform")
+        place = self.each("#motion .message", "each.getAttribute('transform')")[0]
         self.follow("t=0.008")
-        self.assertNotEqual(self.find("#motion .message").get_attribute("transform"), place)
+        self.assertNotEqual(self.each("#motion .message", "each.getAttribute('transform')")[0], place)
 
     def test_text_stays_text_in_a_narrow_frame(self):
         text = "</script></title><!--<img src=x> %1 %8 $& &amp;"
@@ -133,7 +133,7 @@ class Page(BrowserTest):
         self.open(f'<meta charset="utf-8"><iframe width="340" height="640" sandbox="allow-scripts" srcdoc="{page}">',
                   ready="iframe")
         self.browser.switch_to.frame(0)
-        self.wait(lambda: self.find(".node"))
+        self.wait(lambda: self.each(".node"))
         self.find("#next").send_keys(Keys.ENTER)
         for selector in ("#title", "#caption .text", ".question", "#answer-0"):
             self.assertEqual(self.find(selector).text, text)
@@ -178,18 +178,18 @@ class Page(BrowserTest):
 
         def count(selector, event, later=0):
             self.follow(f"t={(event['t'] + later) / 1e6:.7f}")
-            return len(self.browser.find_elements("css selector", selector))
+            return len(self.each(selector))
 
         append, commit, overwrite = (next(each for each in events if each.get("kind") == kind)
                                      for kind in ("append", "commit", "truncate"))
         self.assertEqual(count(".message .cargo .cell", append, 6000), 1)  # The other three were lost.
-        self.assertEqual(self.find(".message.large .caption").get_attribute("textContent"), "AppendEntries")
-        self.assertEqual(len(self.browser.find_elements("css selector", "#logs .next")), 4)
+        self.assertEqual(self.each(".message.large .caption")[0], "AppendEntries")
+        self.assertEqual(len(self.each("#logs .next")), 4)
         self.assertEqual([count(".news.commit, #logs .fresh", commit, later) for later in (-1, 0)], [0, 2])
         struck = ".news.overwrite, #logs .replaced"
         self.assertEqual([count(struck, overwrite, later) > 1 for later in (0, -1)], [True, False])
         self.assertEqual(count(".node.stranded", commit, -2), 1)
-        self.press(self.find(".node.stranded").get_attribute("data-node")[1])
+        self.press(self.each(".node.stranded", "each.dataset.node")[0][1])
         self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
 
     def test_a_page_without_an_engine_steps_through_a_repair(self):
@@ -228,7 +228,7 @@ class Page(BrowserTest):
         self.open(page, ready="nav a")
         self.find("nav h2 ~ ol a").click()
         self.wait(lambda: self.find("#next").is_displayed())
-        self.assertEqual(self.browser.find_elements("css selector", ".node .term"), [])  # not introduced yet
+        self.assertEqual(self.each(".node .term"), [])  # not introduced yet
         self.press(Keys.END, Keys.ARROW_RIGHT)
         self.wait(lambda: self.browser.title == list(lessons.values())[1]["title"])
 
@@ -258,7 +258,7 @@ class Page(BrowserTest):
         self.follow("lesson=e03-two-leaders")
         self.assertIn("./run --web", self.find("#caption").text)
         self.follow("contents")
-        self.wait(lambda: self.find(".contents #motion .message"))
+        self.wait(lambda: self.each(".contents #motion .message"))
         self.find("#opening-play").click()
 
 

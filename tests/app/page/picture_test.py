@@ -76,39 +76,36 @@ let captions = 0;
 
 
 class Pictures(CourseTest):
-    def texts(self, selector):
-        return [each.get_attribute("textContent") for each in self.browser.find_elements("css selector", selector)]
-
     def test_a_still_shows_what_its_lesson_is_about(self):
         self.open(self.course, "lesson=02-split-vote&step=3")
-        self.assertEqual(self.texts(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
-        self.assertEqual(self.texts(".denial"), ["denied S2", "denied S1"])
-        self.assertEqual(self.texts(".node:has(.flag) .name"), ["S1", "S2"])
-        self.assertEqual(self.texts("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
+        self.assertEqual(self.each(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
+        self.assertEqual(self.each(".denial"), ["denied S2", "denied S1"])
+        self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
+        self.assertEqual(self.each("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
         self.follow("lesson=07-figure-7&step=2")
         self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
-        self.assertEqual(self.texts("[data-node=S5] .denial"), ["denied S1", "(S1's log is behind)"])
+        self.assertEqual(self.each("[data-node=S5] .denial"), ["denied S1", "(S1's log is behind)"])
 
         self.follow("lesson=09-figure-8&variant=old-terms-count&step=6")
         self.assertIn("at index 2: Leader Completeness", self.find("#violation").text)
-        self.assertEqual(self.texts(".cell:has(.violated)"), ["2", "3", "3", "3", "3"])
+        self.assertEqual(self.each(".cell:has(.violated)"), ["2", "3", "3", "3", "3"])
 
         self.follow("lesson=25-membership-joint&step=3")
         self.assertEqual(self.find("#joint").text.splitlines()[1:],
                          ["Old (S1, S2, S3): has 1, needs 2", "New (S1, S2, S3, S4, S5): has 3, needs 3"])
-        self.assertEqual(self.texts("[data-node=S4] .title")[-1], "Cold,new")
+        self.assertEqual(self.each("[data-node=S4] .title")[-1], "Cold,new")
 
         self.follow("lesson=26-snapshots&step=3")
-        self.assertEqual(self.texts(".stretch.snapshot"), ["snapshot 1–25"] * 2)
-        self.assertEqual(self.texts(".remark"), ["receiving snapshot"])
+        self.assertEqual(self.each(".stretch.snapshot"), ["snapshot 1–25"] * 2)
+        self.assertEqual(self.each(".remark"), ["receiving snapshot"])
 
         self.resize(390, 664)
         self.follow("lesson=24-stale-read&step=4")
         self.assertIn("1 (local)", self.find("#client").text)
         self.resize()
         self.follow("lesson=24-stale-read&step=4")
-        self.assertEqual(self.texts(".request b"), ["accepted", "waiting…", "1 (local)"])
-        rows = [each.rect for each in self.browser.find_elements("css selector", ".request")]
+        self.assertEqual(self.each(".request b"), ["accepted", "waiting…", "1 (local)"])
+        rows = self.each(".request", "each.getBoundingClientRect().toJSON()")
         starts = self.browser.execute_script("""return [...document.querySelectorAll(".arrow > :first-child")]
           .map(line => line.getPointAtLength(0).y + stage.getBoundingClientRect().top)""")
         self.assertEqual(len(starts), 3)
@@ -117,13 +114,13 @@ class Pictures(CourseTest):
 
     def test_a_frame_tells_its_verdict_and_has_a_menu(self):
         self.open(self.course, "lesson=32-data-centers&step=1")
-        self.assertEqual(self.texts(".center"), ["east", "west"])  # The verdicts would answer the question.
+        self.assertEqual(self.each(".center"), ["east", "west"])  # The verdicts would answer the question.
         self.follow("lesson=32-data-centers&step=10")
-        self.assertEqual(len(self.texts(".center.right")), 3)
-        self.assertEqual(sorted(self.texts(".distance")), ["20 ms", "50 ms", "50 ms"])
-        self.find('.center[data-node="west"]').click()
+        self.assertEqual(len(self.each(".center.right")), 3)
+        self.assertEqual(sorted(self.each(".distance")), ["20 ms", "50 ms", "50 ms"])
+        self.tap('.center[data-node="west"]')
         self.choose("Kill west")
-        self.wait(lambda: len(self.texts(".center.wrong")) == 2)
+        self.wait(lambda: len(self.each(".center.wrong")) == 2)
 
     def test_the_cluster_has_about_half_of_a_phones_width(self):
         self.open(self.course)
@@ -133,16 +130,16 @@ class Pictures(CourseTest):
                 self.follow(link)
                 self.assertTrue(self.browser.execute_script("return picture.stage.height === stage.clientHeight"))
                 across = [place.real for place in self.places().values()]
-                width = max(across) - min(across) + self.find(".back").rect["width"]
+                width = max(across) - min(across) + self.each(".back", "each.getBoundingClientRect().width")[0]
                 self.assertGreater(width, 0.47 * screen[0], link)
 
     def test_rows_stand_in_for_logs_that_a_question_has_pushed_out_of_view(self):
         self.resize(360, 640)
         self.open(self.course, "lesson=09-figure-8&step=4")
-        self.assertEqual(self.texts("[data-node=S5] .cell"), ["1", "3"])
+        self.assertEqual(self.each("[data-node=S5] .cell"), ["1", "3"])
         self.resize(360, 1100)
         self.follow("lesson=09-figure-8&step=1")
-        self.assertEqual(self.texts(".label .cell"), [])
+        self.assertEqual(self.each(".label .cell"), [])
 
     def test_nothing_is_covered_or_clipped_at_any_caption(self):
         self.open(self.course)

@@ -103,7 +103,7 @@ class Places(CourseTest):
         self.resize(390, 664)
         self.prefer_motion("no-preference")
         self.open(self.course, "lesson=09-figure-8&step=2")
-        self.assertIn("voted for S5", self.find(".node[data-node=S3]").text)
+        self.assertIn("voted for S5", self.each(".node[data-node=S3]")[0])
         self.follow("lesson=07-figure-7&step=1")
         self.assertLess(self.find("#logs").size["height"], 300)  # All seven logs fit below the question.
         self.follow("lesson=07-figure-7&step=2")

@@ -51,8 +51,8 @@ class Positions(CourseTest):
         self.choose("More", "#commands")
         self.choose("Mark fates")
         entry = '#logs [data-node="S2"][data-index="2"]'
-        self.assertEqual(self.find(entry).get_attribute("data-fate"), "open")
-        self.find(entry).click()
+        self.assertEqual(self.each(entry, "each.dataset.fate"), ["open"])
+        self.tap(entry)
         self.choose("Why?")
         Select(self.find("#answer select")).select_by_visible_text("What becomes of entry 2 from term 2?")
         self.browser.execute_script("document.querySelector('#answer li:last-child button').click()")
@@ -99,11 +99,11 @@ class Positions(CourseTest):
             while self.find("#next").is_displayed():
                 self.find("#next").click()
             situation = self.find("#caption .text").text
-            names = self.browser.find_elements("css selector", "#logs th[scope=row]")
-            self.assertEqual([each.text for each in names], sorted(re.findall(r"S\d", situation)))
-            self.assertGreaterEqual(names[0].rect["y"], self.browser.execute_script("return scrollY"))
+            names = self.each("#logs th[scope=row]")
+            self.assertEqual(names, sorted(re.findall(r"S\d", situation)))
+            self.assertGreaterEqual(self.each("#logs th[scope=row]", "each.getBoundingClientRect().y")[0], 0)
             if situation.startswith("AppendEntries"):
-                self.assertEqual(self.find("#logs .verdict").text, "?")
+                self.assertEqual(self.each("#logs .verdict"), ["?"])
             self.find("#answer-0").click()
             self.choose("Continue", "#turn")
 
