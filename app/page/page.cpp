@@ -76,11 +76,11 @@ std::string document(const std::string& title, Value::Members data, const Option
     const QString style = text("page.css");
     const QString firstScript = text("start.js");
     QString script;
-    for (const char* name :
-         {"film.js",     "engine.js",   "placing.js", "nodewords.js", "centers.js",  "cards.js",
-          "picture.js",  "messages.js", "panels.js",  "logs.js",      "pacing.js",   "inspector.js",
-          "commands.js", "storage.js",  "sharing.js", "exercise.js",  "harm.js",     "challenge.js",
-          "position.js", "quiz.js",     "player.js",  "progress.js",  "contents.js", "pages.js"})
+    for (const char* name : {"film.js",    "scene.js",    "engine.js",    "placing.js",   "nodewords.js",
+                             "centers.js", "cards.js",    "picture.js",   "messages.js",  "panels.js",
+                             "logs.js",    "pacing.js",   "inspector.js", "commands.js",  "storage.js",
+                             "sharing.js", "exercise.js", "harm.js",      "challenge.js", "position.js",
+                             "quiz.js",    "player.js",   "progress.js",  "contents.js",  "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(
@@ -248,7 +248,8 @@ private:
     static Value pieceOf(const raft::page::StagedLesson& staged)
     {
         const raft::trace::TraceStore& run = *staged.lab->trace();
-        const auto film = raft::page::Camera(run, {}, staged.stops()).take(run.size(), staged.lab->now());
+        raft::page::Camera camera(run, raft::page::Camera::Scenes::Recorded, {}, staged.stops());
+        const auto film = camera.take(run.size(), staged.lab->now());
         return packed(Value::object({{"story", staged.story}, {"film", film.value_or(Value())}}));
     }
 

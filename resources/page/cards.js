@@ -1,76 +1,89 @@
 // SPDX-License-Identifier: MIT
 // Everything that stands between the nodes: notices, the labels of sides and the clients' card. They are placed in one
 // pass, the most important first. A card that finds no room moves to a band at the top, which the nodes leave free.
-/* global arrange, byId, cardsOfCenters, centersAt, freeRoom, html, labels, roomOfDisc, rowAt, svg */
-/* exported cardsOf, drawArrows, placeCards */
+/* global arrange, arrangeInBoxes, byId, freeRoom, html, roomOfDisc, roomsOfCenters, svg */
+/* exported drawArrows, placeCards, placeNotes */
 "use strict";
 
 /**
- * @typedef {{label: string, look: string, nodes: number[]}} Side
- * @typedef {{what: string, state: string, look: string, node: number, askedAt: number, staysUntil: number}} Asked
- * @typedef {{notices: string[][], sides: Side[], centers: Centers, requests: Asked[], isByHand: boolean}} Cards
- * @typedef {{share: number, fill?: () => void, side?: Side, find?: (size: {width: number, height: number},
- *     places: Place[], area: Box, taken: Box[]) => Box | undefined}} CardForm One way to show a card, at most so wide a
- *     share of the stage. The last form of a card is that for the band.
+ * @typedef {Pick<Scene, "notices" | "partition" | "centers" | "requests"> & {isByHand: boolean, hasRows: boolean}} Cards
+ * @typedef {{share: number, side?: Side}} CardForm One way to show a card, at most so wide a share of the stage. The
+ *     last form of a card is that for the band.
  * @typedef {{element: HTMLElement, forms: CardForm[], room?: Box, isInBand?: boolean, hasTriedBand?: boolean}} Card
  */
-
-/**
- * What the cards say.
- * @param {View} view
- * @param {Side[]} sides
- * @returns {Cards}
- */
-function cardsOf(view, sides) {
-  const {film, frame} = view;
-  const [, violation, joint] = rowAt(film.notices, frame);
-  const [faults] = rowAt(film.faults, frame);
-  const requests = [];
-  for (const row = rowAt(film.client, frame); row.length > 0;) {
-    const [what, state, outcome, node, askedAt, staysUntil] = row.splice(0, 6);
-    requests.push({what: film.texts[what], state: film.texts[state], node, askedAt,
-      look: ["waiting", "right", "wrong", "local"][outcome], staysUntil: outcome === 0 ? Infinity : staysUntil});
-  }
-  return {requests, isByHand: !byId("elections").hidden, centers: centersAt(view),
-    sides: sides.filter(side => side.label),
-    notices: Object.entries({violation, joint, faults}).map(([id, text]) => [id, film.texts[text || 0]])};
-}
-
-/**
- * @param {Asked[]} requests
- * @param {boolean} hasTitle
- */
-function fillClient(requests, hasTitle) {
-  byId("client").replaceChildren(hasTitle ? html("b", "", labels.client) : "",
-    ...requests.slice().sort((a, b) => a.askedAt - b.askedAt).map(request => {
-      const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));
-      row.dataset.request = String(requests.indexOf(request));
-      return row;
-    }));
-}
 
 /**
  * @param {Cards} cards
  * @returns {Card[]}
  */
-function makeCards({notices, sides, centers, requests, isByHand}) {
+function makeCards({notices, partition, requests, isByHand}) {
   const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
-  const [violation, joint, faults] = notices.map(([id, text]) =>
-    ({element: Object.assign(byId(id), {textContent: text}),
-      forms: !text ? [] : id === "joint" ? [{share: 1}, {share: 1}] : shares}));
+  const whole = [{share: 1}, {share: 1}];
+  const [violation, joint, faults] = ["violation", "joint", "faults"].map(id => {
+    const text = Object.fromEntries(notices)[id];
+    return {element: Object.assign(byId(id), {textContent: text}), forms: !text ? [] : id === "joint" ? whole : shares};
+  });
   // In the band, the label of a side would name the wrong nodes, so it is left out instead.
-  const standings = sides.map(side => ({element: html("p", `standing ${side.look}`, side.label), hasTriedBand: true,
-    forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
-  const ofCenters = cardsOfCenters(centers);
-  byId("standings").replaceChildren(...[...standings, ...ofCenters].map(card => card.element));
-  fillClient([], false);
-  /** @type {(hasTitle: boolean) => CardForm} */
-  const client = hasTitle => ({share: 1, fill: () => fillClient(requests, hasTitle)});
-  const clients = requests.length > 0 ? [client(true), client(false), client(false)] : [];
+  const standings = partition.sides.filter(side => side.label).map(side => ({hasTriedBand: true,
+    element: html("p", `standing ${side.look}`, side.label), forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
+  byId("standings").replaceChildren(...standings.map(card => card.element));
+  byId("client").replaceChildren(...requests.slice().sort((a, b) => a.askedAt - b.askedAt).map(request => {
+    const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));
+    row.dataset.request = String(requests.indexOf(request));
+    return row;
+  }));
   // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
-  const elections = {element: byId("elections"), forms: isByHand ? [{share: 1}, {share: 1}] : []};
-  return [elections, violation, joint, ...standings, {element: byId("client"), forms: clients}, ...ofCenters,
-    {...faults, hasTriedBand: true}].filter(card => card.forms.length > 0);
+  return [{element: byId("elections"), forms: isByHand ? whole : []}, violation, joint, ...standings,
+    {element: byId("client"), forms: requests.length > 0 ? whole : []}, {...faults, hasTriedBand: true}]
+    .filter(card => card.forms.length > 0);
+}
+
+/**
+ * A note stands as near below its node's words as there is room. It moves nothing else.
+ * @param {Scene["notes"]} notes
+ * @param {Picture} picture
+ */
+function placeNotes(notes, {view, stage, points, taken}) {
+  const area = {x: 2, y: 2, width: stage.width - 4, height: stage.height - 4};
+  const elements = notes.map(([, words]) => html("p", "note", words));
+  byId("node-notes").replaceChildren(...elements);
+  const sizes = elements.map(element => ({width: element.offsetWidth + 1, height: element.offsetHeight}));
+  notes.forEach(([node], i) => {
+    const [words, size, {side}] = [taken[node], sizes[i], points[node]];
+    const overhang = (size.width - words.width) / 2 * (side === "right" ? 1 : side === "left" ? -1 : 0);
+    const wish = {x: words.x + words.width / 2 + overhang, y: words.y + words.height + 1 + size.height / 2};
+    const room = freeRoom(size, wish, area, [...taken, ...points.map(roomOfDisc)]);
+    elements[i].dataset.of = view && view.film.nodes[node].name;
+    putInto(room, elements[i]);
+    if (room) taken.push(room);
+  });
+}
+
+/**
+ * @param {Box | undefined} room
+ * @param {HTMLElement} element
+ */
+function putInto(room, element) {
+  Object.assign(element.style, room ? {transform: `translate(${Math.round(room.x)}px, ${Math.round(room.y)}px)`}
+    : {visibility: "hidden"});
+}
+
+/** @type {Map<string, Ring>} The search takes milliseconds, and under load a card changes in every frame. */
+const arrangements = new Map();
+
+/**
+ * @param {Cards} contents
+ * @param {number} count
+ * @param {Box} area
+ */
+function arrangeNodes({centers, hasRows}, count, area) {
+  const members = centers.all.map(center => center.nodes);
+  const key = JSON.stringify([members, hasRows, count, area]);
+  const ring = arrangements.get(key) ||
+    (members.length > 0 ? arrangeInBoxes(members, count, area) : arrange(count, area, hasRows));
+  if (arrangements.size > 20) arrangements.clear();
+  arrangements.set(key, ring);
+  return ring;
 }
 
 /**
@@ -98,18 +111,18 @@ function touches(room, {nodes}, points) {
 function placeCards(contents, order, stage) {
   const area = {x: 5, y: 5, width: stage.width - 10, height: stage.height - 10};
   const cards = makeCards(contents);
-  let ring = arrange(order.length, stage);
+  let ring = arrangeNodes(contents, order.length, stage);
   byId("stage").style.setProperty("--type", String(Math.max(0.8, ring.type)));
   /** @type {(card: Card, form: CardForm) => {width: number, height: number}} */
-  const sizeOf = ({element}, {share, fill}) => {
-    if (fill) fill();
+  const sizeOf = ({element}, {share}) => {
     Object.assign(element.style, {maxWidth: `${area.width * share - 2}px`, visibility: ""});
     return {width: element.offsetWidth + 1, height: element.offsetHeight + 1};
   };
   const band = () => cards.flatMap(card => card.isInBand && card.room ? [card.room] : []);
   /** @type {(points: Place[]) => Card | undefined} Returns the first card that must move to the band. */
   const tryAll = points => {
-    const taken = [...band(), ...points.flatMap(place => [roomOfDisc(place), place.room])];
+    const taken = [...band(), ...roomsOfCenters(contents.centers.pairs, ring),
+      ...ring.boxes || points.flatMap(place => [roomOfDisc(place), place.room])];
     const [[left, width], [top, height]] = [points.map(each => each.x), points.map(each => each.y)]
       .map(all => [Math.min(...all), Math.max(...all) - Math.min(...all)]);
     /** @type {(room: Box) => boolean} The messages fly there. */
@@ -117,13 +130,13 @@ function placeCards(contents, order, stage) {
       (room.y + room.height / 2 - top) / height - 0.5) < 0.5;
     return cards.filter(card => !card.isInBand).find(card => {
       card.forms.slice(0, -1).some(form => {
-        const {side, find} = form;
-        if (find) return (card.room = find(sizeOf(card, form), ring.places, area, taken));
+        const {side} = form;
+        const nodes = !side ? [] : side.nodes.slice(0, ring.boxes ? 1 : undefined);
         /** @type {(axis: "x" | "y") => number} */
-        const middle = axis => side ? side.nodes.reduce((sum, i) => sum + points[i][axis], 0) / side.nodes.length : 0;
+        const middle = axis => nodes.reduce((sum, i) => sum + points[i][axis] / nodes.length, 0);
         card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area, taken,
-          room => side ? contents.sides.every(each => touches(room, each, points) === (each === side))
-            : !isInRing(room));
+          room => !side ? !isInRing(room) : Boolean(ring.boxes) ||
+            contents.partition.sides.every(each => touches(room, each, points) === (each === side)));
         return card.room;
       });
       if (card.room) taken.push(card.room);
@@ -137,15 +150,12 @@ function placeCards(contents, order, stage) {
     card.room = [bottom(), area.height * 0.45]
       .map(height => freeRoom(size, area, {...area, height}, band())).find(Boolean);
     [card.isInBand, card.hasTriedBand] = [Boolean(card.room), true];
-    const lower = arrange(order.length, {...stage, y: bottom(), height: stage.height - bottom()});
+    const lower = arrangeNodes(contents, order.length, {...stage, y: bottom(), height: stage.height - bottom()});
     // On a phone, the nodes' words matter more than the clients' card.
     if (card.element.id === "client" && lower.hasOnlyNames && !ring.hasOnlyNames) card.isInBand = false;
     else ring = lower;
   }
-  for (const {element, room} of cards) {
-    Object.assign(element.style, room ? {transform: `translate(${Math.round(room.x)}px, ${Math.round(room.y)}px)`}
-      : {visibility: "hidden"});
-  }
+  for (const {element, room} of cards) putInto(room, element);
   return {ring, rooms: cards.flatMap(card => card.room ? [card.room] : []),
     client: (cards.find(card => card.element.id === "client") || {}).room};
 }
@@ -162,7 +172,7 @@ function placeCards(contents, order, stage) {
 function drawArrows(requests, card, points, taken) {
   const rows = /** @type {NodeListOf<HTMLElement>} */ (byId("client").querySelectorAll(".request"));
   return [...rows].flatMap((row, i) => {
-    const {node, look, staysUntil} = requests[Number(row.dataset.request)];
+    const {node, look, askedAt, stays} = requests[Number(row.dataset.request)];
     if (node < 0) return [];
     const place = points[node];
     const isAcross = place.x > card.x && place.x < card.x + card.width;
@@ -191,6 +201,6 @@ function drawArrows(requests, card, points, taken) {
     return [/** @type {[Element, number]} */ ([svg("g", {class: `arrow ${look}`},
       svg("path", {d: `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}`}),
       svg("path", {class: "head", d: "M0 0l-10 5v-10z", transform: `translate(${tip.x} ${tip.y}) rotate(${bearing})`})),
-    staysUntil])];
+    look === "waiting" ? Infinity : askedAt + stays])];
   });
 }

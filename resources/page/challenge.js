@@ -124,7 +124,7 @@ class ChallengePanel extends ExercisePanel {
     this.choose({...move, reaches: names.filter(each => (move.reaches || []).includes(each) !== (each === node))});
   }
 
-  /** @param {View} view */
+  /** @param {Moment} view */
   preview(view) {
     if (this.hasNode && !this.pad.hidden) Object.assign(view, {sender: this.move.node, highlight: this.move.reaches});
   }

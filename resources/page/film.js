@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported isLost, countWhile, rowAt, unpack, extend, packetsAt, newsAt, overlayAt, termClass, seconds, filled */
+/* exported isLost, countWhile, rowAt, unpack, extend, packetsAt, newsAt, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -11,15 +11,13 @@
  * @typedef {object} FilmNode
  * @property {string} name
  * @property {Track} state CSS classes, status, term, votes, values, role, vote, 1 if its ring is a button,
- *     denial and note
+ *     and its note
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
  * @property {Track} log first, last, committed and durable index, and the last one in its snapshot
  * @property {Track} entries index, term, contents, the same in short, title
  * @property {Track} overwrites for each entry that was removed its index, term, short contents and description
- * @property {Track} commits the number of entries, and 1 if the node has counted a majority itself
- * @property {Track} overlay the AppendEntries that it has just handled (see overlayAt()), and until when that is shown
- * @property {Track} counts for each entry that it counts its index, the words, and 1 if its term blocks the commit
+ * @property {Track} commits the number of entries
  * @property {Map<number, Track>} cells `entries` by index, added by extend()
  *
  * @typedef {object} Film A film arrives in pieces, in which frames, times and events are stored as differences.
@@ -36,21 +34,17 @@
  * @property {number[][]} open the packets that are in flight at the end
  * @property {Track} summary leader, term, commit index, violations, and whether the cluster can commit
  *     (0 yes, 1 no, 2 unknown) with its headline and reason, and 1 while elections are by hand
- * @property {Track} faults description, and then the two ends of each cut link
- * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
- *     1 for a majority, its size and its nodes
- * @property {Track} centers the number of frames of data centers; for each its name, title, verdict, brief verdict,
- *     tone and number of nodes; and then for each pair its two frames and its delay without and with their names
- * @property {Track} notices the index at which a property was violated or else 0, and the notices about that
- *     violation and about joint consensus; and then the node and the index of each entry of a lost write
- * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
- *     if it did not, or 3 for the result of a local read), the node of its arrow, when it was made, and when that
- *     arrow fades
+ * @property {Track} cuts the two ends of each cut link
+ * @property {Track} losses the index at which a property was violated or else 0, and then the node and the index of
+ *     each entry of a lost write
+ * @property {Track} cards those parts of a Scene, as JSON. Only a film without an engine has scenes.
+ * @property {Track} usual the other parts, for the usual focus
+ * @property {Track} captions the nodes that a caption points out, and the parts for that focus
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation. These two go on with the
  *     milliseconds to read them, 1 for a key moment, 1 if they must not wait, and the range of a commit that includes
  *     an entry of the user.
- * @property {Track} steps at the end of each: its sentence, its reasons, its node, and the AppendEntries it handled
- * @property {number[][]} requests the description of an AppendEntries, and its overlay while it is in flight
+ * @property {Track} steps at the end of each: its sentence, its reasons, its node, and the parts for its focus
+ * @property {number[][]} requests the description of an AppendEntries, and its Strip while it is in flight
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
  * @typedef {{text: string, why: string, right: number,
@@ -77,10 +71,11 @@
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
- *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[],
- *            onlyLogs?: string[], isCrowded?: boolean, fates?: Record<string, [number, string, string][]>}} View
- *     A still has no speed. It is crowded if a question and the logs share a phone's screen.
+ *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],
+ *            fates?: Record<string, [number, string, string][]>}} Moment
+ *     The speed is the chosen one, even while the run is paused. It is 0 at a step or a caption.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
+ * @typedef {Moment & {scene: Scene}} View
  */
 
 /**
@@ -124,8 +119,8 @@ function unpack(base64) {
  */
 function extend(before, piece) {
   /** @type {Film} */
-  const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
-    sides: [], centers: [], notices: [], client: [], sentences: [], steps: [], requests: []};
+  const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], cuts: [],
+    losses: [], cards: [], usual: [], captions: [], sentences: [], steps: [], requests: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -141,8 +136,8 @@ function extend(before, piece) {
     }
     return track;
   };
-  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "notices", "client", "sentences",
-    "steps", "centers"]))
+  for (const name of /** @type {const} */ (["packets", "summary", "cuts", "losses", "cards", "usual", "captions",
+    "sentences", "steps"]))
     append(film[name], piece[name]);
   for (const row of piece.requests) film.requests.push(row);
   film.open = append([], piece.open);
@@ -150,9 +145,8 @@ function extend(before, piece) {
   piece.nodes.forEach((news, i) => {
     const node = film.nodes[i] ||
       (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], overwrites: [],
-        commits: [], overlay: [], counts: [], cells: new Map()});
-    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits",
-      "overlay", "counts"]))
+        commits: [], cells: new Map()});
+    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits"]))
       append(node[name], news[name]);
     for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
   });
@@ -178,7 +172,7 @@ function packetsAt({packets, open, times, delay}, frame) {
  * @param {View} view
  * @param {FilmNode} node
  */
-function newsAt({film, frame, time, speed = 0}, node) {
+function newsAt({film, frame, time, speed, isSlow}, node) {
   /** @type {(track: Track, stay: number) => {values: number[], strength: (now: number) => number}} */
   const latest = (track, stay) => {
     const [at, ...values] = track[countWhile(track, row => row[0] <= frame) - 1] || [0];
@@ -190,33 +184,12 @@ function newsAt({film, frame, time, speed = 0}, node) {
   const overwritten = [];
   while (overwrite.values.length > 0) {
     const [index, term, words, about] = overwrite.values.splice(0, 4);
-    overwritten.push({index, term, words: film.texts[words], about: film.texts[about]});
+    overwritten.push({index, term, words, about: film.texts[about]});
   }
-  const commit = latest(speed > film.style.fastestSlowMotion ? [] : node.commits, film.style.commitStays);
+  const commit = latest(isSlow ? node.commits : [], film.style.commitStays);
   const committed = rowAt(node.log, frame)[2];
   return {overwritten, overwriteStrength: overwrite.strength, commitStrength: commit.strength,
-    isDecision: commit.values[1] === 1,
     isJustCommitted: (/** @type {number} */ index) => index <= committed && index > committed - commit.values[0]};
-}
-
-/**
- * The AppendEntries that lies over a node's log. Its verdict is that of scene::Overlay, and `terms` begins with
- * prevLogTerm.
- * @param {View} view
- * @param {FilmNode} node
- * @returns {{words: string, verdict: number, previous: number, terms: number[]} | undefined}
- */
-function overlayAt({film, frame, time, selected, step, speed = 0}, node) {
-  const [recent, until] = rowAt(node.overlay, frame);
-  const chosen = selected.packet && packetsAt(film, Math.max(0, frame - 1)).concat(packetsAt(film, frame))
-    .find(row => row[9] === selected.packet && film.nodes[row[3]] === node);
-  const hasArrived = chosen && chosen[1] >= 0 && frame >= chosen[0] + chosen[1];
-  const [, flying] = chosen && !hasArrived && film.requests.find(row => row[0] === chosen[5]) || [];
-  const [, , actor, handled] = step || hasArrived ? rowAt(film.steps, frame) : [];
-  const code = (film.nodes[actor] === node && handled) || flying || (time < until && recent);
-  if (!code || speed > film.style.fastestSlowMotion) return undefined;
-  const [words, verdict, previous, ...terms] = JSON.parse(film.texts[code]);
-  return {words, verdict, previous, terms};
 }
 
 /** @param {number} term */
@@ -244,6 +217,6 @@ function filled(text, ...values) {
  * @param {number} index
  */
 function isLost({film, frame}, node, index) {
-  const pairs = rowAt(film.notices, frame).slice(3);
+  const pairs = rowAt(film.losses, frame).slice(1);
   return pairs.some((place, i) => i % 2 === 0 && film.nodes[place] === node && pairs[i + 1] === index);
 }

@@ -16,7 +16,7 @@ function factList(facts) {
  * @param {FilmNode} node
  */
 function nodeFacts({film, frame}, node) {
-  const [, , term, , , role] = rowAt(node.state, frame);
+  const [, , term, , values, role] = rowAt(node.state, frame);
   const [, last, committed] = rowAt(node.log, frame);
   const [vote, applied, ...peers] = rowAt(node.facts, frame);
   const table = html("table", "",
@@ -28,7 +28,7 @@ function nodeFacts({film, frame}, node) {
   return [html("b", "", node.name), factList([[labels.role, film.texts[role]], ["currentTerm", term],
     ["votedFor", vote < 0 ? -1 : film.texts[vote] || "–"], ["lastLogIndex", film.hasLogs ? last : -1],
     ["commitIndex", rowAt(film.summary, frame)[2] < 0 ? -1 : committed], ["lastApplied", applied]]),
-  peers.length > 0 ? table : ""];
+  html("p", "values", film.texts[values]), peers.length > 0 ? table : ""];
 }
 
 /**

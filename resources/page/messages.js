@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Draws the messages of the picture. In slow motion they are large and show what they carry; otherwise they are dots.
+// Only those that the scene names have words.
 /* global CELL, HEAD, RADIUS, along, drawCell, overlaps, packetsAt, roomOfDisc, svg, termClass, widthOfText */
 /* exported drawMessages */
 "use strict";
@@ -81,16 +82,16 @@ function sizeOfMessages({type, points}) {
  * @param {Picture} picture
  * @param {View} view
  * @param {number[]} row of the film's packets
- * @param {boolean} isNamed and drawn with a trail; it is large too, unless it is a heartbeat
+ * @param {boolean} isLarge and drawn with a trail
+ * @param {string} name
  */
-function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
-  const [first, frames, from, to, shape, words, term, isLost, sentAt, id, name, meaning, count, more] = row;
+function drawPacket(picture, {film, frame, shows, selected}, row, isLarge, name) {
+  const [first, frames, from, to, shape, words, term, isLost, sentAt, id, , meaning, count, more] = row;
   const path = row.slice(14 + 3 * count);
   const endedAt = frames < 0 ? Infinity : film.times[first + frames];
   const hasEnded = frames >= 0 && frame >= first + frames;
   if (!isLost && frames >= 0) path.push(endedAt - sentAt, 100);
   const look = hasEnded ? "lost" : film.texts[shape];
-  const isLarge = isNamed && look !== "heartbeat";
   const {shape: body, width} = isLarge ? badge(look, cargoOf(row), more, shows("terms"))
     : {shape: svg("path", {class: `packet ${look}`, d: SHAPES[look]}), width: 6};
   const [a, b] = [picture.points[from], picture.points[to]];
@@ -105,26 +106,23 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
   // The name stands on the outer side of the lane, where no message flies the other way.
   const outward = {x: -Math.sin(start.angle), y: Math.cos(start.angle)};
   const isSteep = Math.abs(outward.x) > Math.abs(outward.y);
-  const label = svg("text", {class: "caption"}, film.texts[name]);
+  const label = svg("text", {class: "caption"}, name);
   const size = sizeOfMessages(picture);
-  const [half, high] = [widthOfText(film.texts[name], 13) / 2, 8];
+  const [half, high] = [name ? widthOfText(name, 13) / 2 : 0, 8];
   const [beside, beneath] = [{x: Math.sign(outward.x) * (width / 2 + 5 + half), y: 0},
     {x: 0, y: Math.sign(outward.y) * (isLarge ? 24 : 13)}];
   const offs = (isSteep ? [beside, beneath] : [beneath, beside]).flatMap(off => [off, {x: -off.x, y: -off.y}]);
   const taken = [...picture.taken, ...picture.points.map(roomOfDisc)];
   const trail = svg("path", {class: `trail ${color}`});
-  if (isNamed) packet.append(label);
+  if (name) packet.append(label);
   picture.movers.push(time => {
     const share = shareOfWay(path, Math.min(time, endedAt) - sentAt);
     const {x, y, point} = along(a, b, hasEnded ? Math.min(share || 0.4, 0.45) : share);
     packet.setAttribute("transform", `translate(${point}) scale(${size})`);
     if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
-    if (!isNamed) return;
-    const middle = along(a, b, share / 2);
-    const control = `${2 * middle.x - (start.x + x) / 2} ${2 * middle.y - (start.y + y) / 2}`;
-    const [dx, dy] = [outward.x, outward.y].map(each => each * (isLarge ? 3.5 : 1.5));
-    trail.setAttribute("d",
-      `M${start.point}Q${control} ${x + dx} ${y + dy}L${x - dx} ${y - dy}Q${control} ${start.point}`);
+    const [dx, dy] = [3.5 * outward.x, 3.5 * outward.y];
+    if (isLarge) trail.setAttribute("d", `M${start.point}L${x + dx} ${y + dy}L${x - dx} ${y - dy}z`);
+    if (!name) return;
     /** @type {(off: Point) => Box} */
     const roomAt = off => ({x: x + (off.x - half) * size, y: y + (off.y - high) * size, width: 2 * half * size,
       height: 2 * high * size});
@@ -135,7 +133,7 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
     label.setAttribute("transform", `translate(${off.x} ${off.y})`);
     picture.named.push(roomAt(off));
   });
-  return isNamed ? [trail, packet] : [packet];
+  return isLarge ? [trail, packet] : [packet];
 }
 
 /**
@@ -178,7 +176,7 @@ function drawLanding(picture, {film, shows}, row) {
  * @param {View} view
  */
 function drawMessages(picture, view) {
-  const {film, frame, shows, speed = 0} = view;
+  const {film, frame, shows, speed, selected, scene} = view;
   /** @type {Element[]} */
   const shapes = [];
   /** @type {(row: number[]) => boolean} */
@@ -186,15 +184,19 @@ function drawMessages(picture, view) {
   /** @type {(row: number[]) => boolean} */
   const hasEnded = row => row[1] >= 0 && frame >= row[0] + row[1];
   const packets = packetsAt(film, frame).filter(row => shows(isRoutine(row) ? "heartbeats" : "messages"));
-  const {fastestSlowMotion, maxLargeMessages, maxNodesWithLargeMessages} = film.style;
+  const {maxLargeMessages, maxNodesWithLargeMessages} = film.style;
   const flying = packets.filter(row => !hasEnded(row));
-  const isSlow = speed <= fastestSlowMotion && film.nodes.length <= maxNodesWithLargeMessages &&
+  const isSlow = view.isSlow && film.nodes.length <= maxNodesWithLargeMessages &&
     flying.filter(row => !isRoutine(row)).length <= maxLargeMessages;
-  const namesRoutine = speed === 0 && flying.length <= maxLargeMessages;
+  const names = new Map(scene.names.map(([from, to, words, isLost]) => {
+    const meant = packets.filter(row => row[2] === from && row[3] === to &&
+      (isLost ? hasEnded(row) && row[7] && !isRoutine(row) : !hasEnded(row) && film.texts[row[10]] === words));
+    return [meant.find(row => row[9] === selected.packet) || meant[0], words];
+  }));
   for (const row of packets) {
     if (!hasEnded(row) || row[7])
-      shapes.push(...drawPacket(picture, view, row, isSlow && !hasEnded(row) && (namesRoutine || !isRoutine(row))));
-    else if (isSlow && speed > 0) // A still has the entries in the log already.
+      shapes.push(...drawPacket(picture, view, row, isSlow && !hasEnded(row) && !isRoutine(row), names.get(row) || ""));
+    else if (isSlow && speed > 0) // A step or a caption has the entries in the log already.
       shapes.push(...drawLanding(picture, view, row));
   }
   return shapes;

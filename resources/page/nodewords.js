@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-// Draws what stands beside a node: its name and role, its log, and notes such as its vote.
-/* global isLost, CELL, HEAD, NOTE, PITCH, labels, newsAt, rowAt, svg, termClass */
-/* exported drawCell, drawLabel, drawNews, filledBy, labelOf, widthOfText */
+// Draws what stands beside a node: its name and role, its log, its values, and in a challenge its vote.
+/* global isLost, CELL, HEAD, NOTE, PITCH, newsAt, rowAt, svg, termClass */
+/* exported drawCell, drawLabel, drawNews, filledBy, fittedText, labelOf, widthOfText */
 "use strict";
 
 /**
  * @typedef {{index: number, term: number, isCommitted: boolean, title?: string, isViolated?: boolean,
  *     isStruck?: boolean}} Cell
  * @typedef {{kind: string, words: string, width: number, index: number}} LogPiece Its width is in cells.
- * @typedef {{side: string, width: number, name: string, status: string, notes: string[][], hasLog: boolean,
+ * @typedef {{side: string, width: number, name: string, status: string, notes: string[][],
  *            pieces: (LogPiece & {x: number, cell?: Cell})[]}} Label
  *     Its places count from the corner of its room, at scale 1.
  */
@@ -106,27 +106,20 @@ function leftIn(label, width) {
  * @param {FilmNode} node
  * @param {Place} place
  * @param {Ring} ring
- * @param {boolean} areLogsInView If not, a row without room of its own takes that of the notes, so that no node moves.
+ * @param {boolean} wantsRow A row without room of its own takes that of the notes, so that no node moves.
  * @returns {Label}
  */
-function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsInView) {
+function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, wantsRow) {
   const {film, frame, shows, isAsking} = view;
-  const [look, standing, , , values, role, vote, , denial, note] = rowAt(node.state, frame);
-  const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: [], hasLog: cells > 0};
+  const [look, standing, , , values, role, vote] = rowAt(node.state, frame);
+  const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: []};
   if (look === undefined || hasOnlyNames) return label;
   const status = isAsking && film.texts[look].endsWith("stranded") ? role : standing;
-  const notes = Object.entries({vote: shows("votes") && vote, denial: shows("votes") && denial,
-    values: shows("values") && values, remark: note})
-    .flatMap(([name, text]) => text ? film.texts[text].split("\n").map(line => [name, line]) : []);
-  // A single note that would have to shrink much is broken near its middle.
-  if (notes.length === 1 && widthOfText(notes[0][1], 12.5) * 0.85 > label.width) {
-    const [[name, text]] = notes;
-    const at = text.lastIndexOf(" ", text.length * 2 / 3);
-    if (at > 0) notes.splice(0, 1, [name, text.slice(0, at)], [name, text.slice(at + 1)]);
-  }
-  const hasRow = shows("logs") && film.hasLogs && (cells > 0 || !areLogsInView);
+  const notes = Object.entries({vote: shows("votes") && vote, values: shows("values") && values})
+    .flatMap(([name, text]) => text && !boxes ? [[name, film.texts[text]]] : []);
+  const hasRow = wantsRow && film.hasLogs && !boxes;
   const strip = hasRow ? stripOf(view, node, Math.max(cells, label.width / PITCH)) : [];
-  const [violated] = rowAt(film.notices, frame);
+  const [violated] = rowAt(film.losses, frame);
   let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));
   const pieces = strip.map(each => {
     const {index, kind, words, width} = each;
@@ -135,16 +128,15 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsI
       term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
       title: words, isViolated: index === violated, isStruck: isLost(view, node, index)}};
   });
-  const hidesNotes = cells > 0 ? hasRow && newsAt(view, node).overwritten.length > 0 : strip.length > 0;
+  const hidesNotes = cells === 0 && strip.length > 0;
   // A follower's vote that has no line of its own takes the place of the role.
-  const ballot = hidesNotes && cells === 0 && film.texts[look].startsWith("follower") &&
-    notes.find(([name]) => name === "vote" || name === "denial");
+  const ballot = hidesNotes && film.texts[look].startsWith("follower") && notes.find(([name]) => name === "vote");
   const words = shows("roles") || film.texts[look] === "down" ? film.texts[status] : "";
-  return {...label, status: ballot ? ballot[1] : words, pieces, notes: hidesNotes ? [] : notes.slice(0, 2)};
+  return {...label, status: ballot ? ballot[1] : words, pieces, notes: hidesNotes ? [] : notes};
 }
 
 /**
- * The part of its room that a label fills, or may fill with news.
+ * The part of its room that a label fills.
  * @param {Label} label
  * @param {Box} room
  * @param {number} type
@@ -152,9 +144,9 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsI
  */
 function filledBy(label, room, type) {
   const {name, status, pieces, notes} = label;
-  const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14), pieces.length > 0 ? 90 : 0,
+  const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14),
     pieces.reduce((sum, each) => sum + each.width * PITCH, 0), ...notes.map(([, text]) => widthOfText(text, 12.5))));
-  const height = pieces.length > 0 ? HEAD + 4 + NOTE * Math.max(notes.length, 1.4) : 18 + NOTE * notes.length;
+  const height = (pieces.length > 0 ? HEAD + 4 : 18) + NOTE * notes.length;
   return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type,
     height: Math.min(height * type, room.height)};
 }
@@ -167,8 +159,7 @@ function filledBy(label, room, type) {
  */
 function drawNote(label, line, name, text) {
   const y = (label.pieces.length > 0 ? HEAD + 4 : 18) + NOTE * (line + 0.5);
-  return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text,
-    name === "denial" ? 11.5 : 12.5, label.width);
+  return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text, 12.5, label.width);
 }
 
 /**
@@ -196,37 +187,16 @@ function drawLabel(label, showsTerms) {
  * @param {Label} label
  * @returns {[Element, (time: number) => number][]}
  */
-function drawNews(view, node, label) {
-  const {overwritten, overwriteStrength, isJustCommitted, isDecision, commitStrength} = newsAt(view, node);
-  const {side, pieces, notes} = label;
-  /** @type {[Element, (time: number) => number][]} */
-  const marks = [];
-  const fresh = pieces.filter(({cell}) => cell && isJustCommitted(cell.index));
-  if (fresh.length > 0) {
-    const [first, last] = [fresh[0], fresh[fresh.length - 1]];
-    const [left, right] = [first.x - first.width * PITCH / 2 - 1, last.x + last.width * PITCH / 2 + 1];
-    const hasWord = isDecision && overwritten.length === 0 && notes.length < 2;
-    const words = `✓ commitIndex ${last.cell && last.cell.index}`;
-    marks.push([svg("g", {class: `news commit ${side}`},
-      svg("rect", {x: left, y: HEAD - CELL - 2.5, width: right - left, height: CELL + 5, rx: 5}),
-      hasWord ? drawNote(label, notes.length, "", words) : ""), commitStrength]);
-  }
-  if (overwritten.length > 0) {
-    // They stand below the log, with a word beside them, and as near to the place that they had as the room allows.
-    const word = widthOfText(labels.justOverwritten, 11) + 4;
-    const shown = overwritten.slice(0, Math.max(1, Math.floor((label.width - word) / PITCH)));
-    const width = shown.length * PITCH;
-    const place = pieces.find(({cell}) => cell && cell.index >= shown[0].index);
-    const least = side === "left" ? word : 0;
-    const left = Math.max(least, Math.min(place ? place.x - PITCH / 2 : leftIn(label, width),
-      least + label.width - word - width));
-    const [y, arm] = [HEAD + 5 + CELL / 2, CELL / 2 + 1.5];
-    marks.push([svg("g", {class: "news overwrite"}, ...shown.map(({index, term, about}, i) => {
-      const cell = drawCell({index, term, isCommitted: false}, {x: left + (i + 0.5) * PITCH, y}, view.shows("terms"));
-      cell.append(svg("path", {d: `M${-arm} ${arm}L${arm} ${-arm}`}), svg("title", {}, about));
-      return cell;
-    }), fittedText({x: side === "left" ? left - word / 2 : left + width + word / 2, y},
-      labels.justOverwritten, 11, word)), overwriteStrength]);
-  }
-  return marks;
+function drawNews(view, node, {pieces}) {
+  const {overwritten, overwriteStrength, isJustCommitted, commitStrength} = newsAt(view, node);
+  return pieces.flatMap(({cell, x, width}) => {
+    const gone = cell && overwritten.find(each => each.index === cell.index);
+    if (gone) { // It fades in the corner of its successor.
+      const corner = svg("g", {class: "overwrite", transform: `translate(${x + 7} ${LOG_MIDDLE - 7}) scale(0.6)`},
+        drawCell({...gone, isCommitted: false, isStruck: true}, {x: 0, y: 0}, view.shows("terms")));
+      return [[svg("g", {}, corner), overwriteStrength]];
+    }
+    return !cell || !isJustCommitted(cell.index) ? [] : [[svg("g", {}, svg("rect", {class: "fresh",
+      x: x - width * PITCH / 2, y: LOG_MIDDLE - PITCH / 2, width: width * PITCH, height: PITCH, rx: 4})), commitStrength]];
+  });
 }

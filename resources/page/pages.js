@@ -149,10 +149,11 @@ function pointBelow() {
 
 /** On a phone, a long caption pushes the logs behind the buttons. The picture then shows them instead. */
 function followLogs() {
-  const {bottom, height, left} = byId("logs").getBoundingClientRect();
+  const {bottom, height} = (byId("logs").querySelector("tbody") || byId("logs")).getBoundingClientRect();
   const buttons = byId("turn").getBoundingClientRect();
-  const edge = buttons.right > left ? buttons.top : innerHeight; // On a wide screen, they stand beside the logs.
-  const areInView = height > 0 && bottom - edge < 16; // The margin below the last row may be hidden.
+  // On a wide screen, the buttons stand beside the logs.
+  const edge = buttons.right > byId("logs").getBoundingClientRect().left ? buttons.top : innerHeight;
+  const areInView = height > 0 && bottom - edge < 8; // A little of the last row may be hidden.
   if (areInView === picture.areLogsInView) return;
   picture.areLogsInView = areInView;
   if (picture.view) picture.draw(picture.view, true);
@@ -399,6 +400,7 @@ function connectControls() {
     player.askWhy();
   };
   scrubber.oninput = () => player && player.follow(new URLSearchParams({t: String(Number(scrubber.value) / 1e6)}));
+  speedBox.onchange = () => player && player.draw(true);
   variantBox.onchange = () => player && player.lesson &&
     go(new URLSearchParams({lesson: player.lesson.id, variant: variantBox.value}));
   languageBox.onchange = async () => {

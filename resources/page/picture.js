@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
-/* global RADIUS, cardsOf, drawArrows, drawLabel, drawMessages, drawNews, filledBy, html, labelOf, labels, placeCards,
-   drawCenters, rowAt, termClass */
+/* global RADIUS, byId, drawArrows, drawCenters, drawLabel, drawMessages, drawNews, filledBy, html, isPhone, labelOf,
+   labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass */
 /* exported Picture, legendOfRoles */
 "use strict";
 
@@ -18,73 +18,63 @@ function svg(tag, attributes, ...children) {
 }
 
 /**
- * A point of the link from `a` to `b`. It bends to one side, so that the two directions stay apart.
+ * A point of the link from `a` to `b`. Each direction has its lane beside the line.
  * @param {Place} a
  * @param {Place} b
  * @param {number} share of the way from rim to rim
  */
-function along(a, b, share, bend = 36) {
+function along(a, b, share, lane = 7) {
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   const forward = a.radius + (Math.hypot(b.x - a.x, b.y - a.y) - 2 * a.radius) * share;
-  const aside = (6 + bend * share * (1 - share)) * Math.max(0.6, a.radius / RADIUS);
+  const aside = lane * Math.max(0.6, a.radius / RADIUS);
   const x = a.x + forward * Math.cos(angle) - aside * Math.sin(angle);
   const y = a.y + forward * Math.sin(angle) + aside * Math.cos(angle);
   return {x, y, angle, point: `${x} ${y}`, transform: `translate(${x} ${y}) rotate(${angle * 180 / Math.PI})`};
 }
 
-/** @param {View} view */
-function sidesAt({film, frame, isAsking}) {
-  const [count, ...rest] = rowAt(film.sides, frame);
-  const places = rest.splice(0, count);
-  const sides = [];
-  while (rest.length > 0) {
-    const [label, hasMajority, size] = rest.splice(0, 3);
-    sides.push({label: isAsking ? "" : film.texts[label], look: hasMajority && !isAsking ? "majority" : "minority",
-      nodes: rest.splice(0, size)});
-  }
-  return {places, sides};
-}
-
 /**
- * A thick line through the nodes of a side, which are neighbors, makes its region.
- * @param {View} view
+ * A thick line through the nodes of a side, which are neighbors, makes its region. In boxes, each node has its own.
+ * @param {Scene} scene
  * @param {Place[]} points
  */
-function drawSides(view, points) {
-  const {places, sides} = sidesAt(view);
+function drawSides({partition: {places, sides}, centers}, points) {
   return svg("g", {"stroke-width": 2.6 * points[0].radius}, ...sides.map(({look, nodes}) => {
     const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
-    return svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`});
+    return svg("path", {class: `side ${look}`,
+      d: `M${corners.map(({x, y}) => `${x} ${y}`).join(centers.all.length > 0 ? "h0M" : "L")}h0Z`});
   }));
 }
 
 /**
+ * An idle link is one faint line. Between data centers, the pair's line stands for all its links.
  * @param {View} view
  * @param {Place[]} places
  */
-function drawLinks(view, places) {
-  const {film, frame} = view;
-  const ends = rowAt(film.faults, frame).slice(1);
+function drawLinks({film, frame, selected, scene: {partition: {sides}, centers}}, places) {
+  const ends = rowAt(film.cuts, frame);
   const cuts = new Set(ends.map((end, i) => i % 2 === 0 ? `${end} ${ends[i + 1]}` : ""));
   const present = [...places.keys()].filter(i => film.nodes[i].state[0][0] <= frame);
-  const {sides} = sidesAt(view);
+  const boxes = places.map((_, node) => centers.all.findIndex(({nodes}) => nodes.includes(node)));
+  const isFew = places.length <= 9;
   const links = svg("g", {});
   for (const from of present) {
     for (const to of present) {
-      const isCut = cuts.has(`${from} ${to}`);
+      const pair = centers.pairs.find(({one, other}) => one !== other &&
+        [one, other].every(box => box === boxes[from] || box === boxes[to]));
       const areApart = sides.length > 0 && !sides.some(({nodes}) => nodes.includes(from) && nodes.includes(to));
-      if (from === to || areApart || (!isCut && places.length > 9)) continue;
-      const [a, b] = [places[from], places[to]];
-      /** @type {(share: number) => string} */
-      const upTo = share => {
-        const control = along(a, b, share / 2, share < 1 ? 48 : 72);
-        return `M${along(a, b, 0).point}Q${control.point} ${along(a, b, share).point}`;
-      };
-      links.append(svg("path", {class: isCut ? "link cut" : "link", d: upTo(isCut ? 0.5 : 1)}),
-        svg("path", {"class": "grip", "d": upTo(1), "data-node": film.nodes[from].name,
-          "data-to": film.nodes[to].name}));
-      const {transform} = along(a, b, 0.5);
-      if (isCut) links.append(svg("path", {class: "scissors", d: "M0-8v16M-10-4l7 4-7 4", transform}));
+      const isCut = cuts.has(`${from} ${to}`) && (pair ? !pair.isEven && !areApart : !areApart || boxes[from] >= 0 && isFew);
+      if (from === to || (!isCut && (areApart || !isFew))) continue;
+      const [a, b, node, other] = [places[from], places[to], film.nodes[from].name, film.nodes[to].name];
+      /** @type {(share: number, lane: number) => string} */
+      const upTo = (share, lane) => `M${along(a, b, 0, lane).point}L${along(a, b, share, lane).point}`;
+      if (from < to && !pair && !(isCut && cuts.has(`${to} ${from}`)))
+        links.append(svg("path", {class: "link", d: upTo(1, 0)}));
+      if (selected.node === node && selected.to === other) links.append(svg("path", {class: "link chosen", d: upTo(1, 0)}));
+      if (isCut) {
+        links.append(svg("path", {class: "link cut", d: upTo(0.5, 7)}),
+          svg("path", {class: "scissors", d: "M0-8v16M-10-4l7 4-7 4", transform: along(a, b, 0.5).transform}));
+      }
+      links.append(svg("path", {"class": "grip", "d": upTo(1, 6), "data-node": node, "data-to": other}));
     }
   }
   return links;
@@ -183,7 +173,7 @@ class Picture {
     /** @type {ReturnType<typeof placeCards> | undefined} */
     this.layout = undefined;
     this.laidOut = "";
-    /** @type {Box[]} What nodes' words and cards fill. */
+    /** @type {Box[]} What each node's words fill, and then the other labels. */
     this.taken = [];
     /** @type {Box[]} What the labels of messages fill in this frame. */
     this.named = [];
@@ -216,11 +206,14 @@ class Picture {
 
   /** @param {View} view */
   drawStill(view) {
-    const {film: {nodes, faults, texts}, frame, shows} = view;
-    const {places, sides} = sidesAt(view);
-    const order = nodes.map((_, i) => i < places.length ? places[i] : i);
-    const cards = cardsOf(view, sides);
-    const laidOut = JSON.stringify([this.stage, order, cards, labels.client]);
+    const {film: {nodes, cuts, texts}, frame, shows, scene} = view;
+    const {notices, partition, centers, requests, notes} = scene;
+    const order = nodes.map((_, i) => i < partition.places.length && centers.all.length === 0 ? partition.places[i] : i);
+    // On a phone, scrolling hides the logs. The nodes have room for their rows from the start, so that they do not move.
+    const isAskedFor = !shows("everything");
+    const cards = {notices, partition, centers, requests, isByHand: !byId("elections").hidden,
+      hasRows: isAskedFor || isPhone()};
+    const laidOut = JSON.stringify([this.stage, order, cards, labels.byHand]);
     if (laidOut !== this.laidOut || !this.layout) this.layout = placeCards(cards, order, this.stage);
     this.laidOut = laidOut;
     const {ring, rooms, client} = this.layout;
@@ -240,19 +233,23 @@ class Picture {
       return {...to, x: to.x + dx, y: to.y + dy, room: {...to.room, x: to.room.x + dx, y: to.room.y + dy}};
     });
     if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
-    this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, this.areLogsInView));
+    const hasRows = shows("logs") && (isAskedFor || !this.areLogsInView);
+    this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, hasRows));
     const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
-      ["roles", "terms", "votes"].map(shows), rowAt(faults, frame), sides,
+      ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender,
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
     const drawn = this.points.map((point, i) =>
       drawNode(view, nodes[i], point, this.inRoom(i, drawLabel(this.labels[i], shows("terms")))));
-    this.taken = [...rooms, ...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type))];
+    this.taken = [...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type)), ...rooms,
+      ...roomsOfCenters(centers.pairs, ring), ...(ring.boxes || []).map(each => ({...each, height: ring.title || 0}))];
+    placeNotes(notes, this);
     this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
-    this.still.replaceChildren(drawCenters(cards.centers, ring.places), drawSides(view, this.points),
-      drawLinks(view, this.points), ...drawPreview(view, this.points), ...drawn);
+    const {below, above} = drawCenters(centers, ring);
+    this.still.replaceChildren(...below, drawSides(scene, this.points), drawLinks(view, this.points), ...above,
+      ...drawPreview(view, this.points), ...drawn);
   }
 
   /**
@@ -286,8 +283,7 @@ class Picture {
       });
     });
     film.nodes.forEach((node, i) => {
-      const label = this.labels[i];
-      for (const [mark, strength] of shows("logs") && label.hasLog ? drawNews(view, node, label) : []) {
+      for (const [mark, strength] of drawNews(view, node, this.labels[i])) {
         shapes.push(this.inRoom(i, mark));
         let shown = -1;
         this.movers.push(time => {

@@ -8,8 +8,9 @@
  * @typedef {{x: number, y: number, width: number, height: number}} Box
  * @typedef {Point & {radius: number, room: Box, side: string, isTucked: boolean}} Place A node, with the room for its
  *     words.
- * @typedef {{places: Place[], type: number, cells: number, hasOnlyNames?: boolean}} Ring `type` is the scale of the
- *     words, and `cells` is the length of a node's row of entries, which may be 0.
+ * @typedef {{places: Place[], type: number, cells: number, hasOnlyNames?: boolean, boxes?: Box[], title?: number}} Ring
+ *     `type` is the scale of the words, and `cells` is the length of a node's row of entries, which may be 0. Data
+ *     centers have boxes, whose titles are so high.
  * @typedef {{radius: number, type: number, cells: number, hasOnlyNames?: boolean}} Sizes
  */
 
@@ -19,7 +20,7 @@ const PITCH = 21.5;
 const HEAD = 40; // the height of a node's name and log
 const NOTE = 15; // the height of each of the two lines below them
 const EDGE = 3;
-const WORDS = 98; // wide enough for "1 vote, needs 3", however short the row is
+const WORDS = 98; // wide enough for a name and a role, however short the row is
 const AMPLE_LINK = 150; // A message and its name fit on such a link.
 const SHORTEST_ROW = 4; // a count and three entries
 
@@ -207,9 +208,10 @@ function withLongerRows(ring, area) {
  * and the type with them.
  * @param {number} count
  * @param {Box} area
+ * @param {boolean} hasRows
  * @returns {Ring}
  */
-function arrange(count, area) {
+function arrange(count, area, hasRows) {
   const least = Math.min(area.width, area.height);
   const scale = Math.max(1, Math.min(1.5, least / 480)); // A projector's stage gets larger type.
   const usual = Math.max(13, Math.min(least * 0.085, 42 * scale));
@@ -225,7 +227,7 @@ function arrange(count, area) {
     if (places && (!best || sizeOf(places) > 1.15 * sizeOf(best.places))) best = {places, type, cells: 0};
     if (best && best.places[0].radius >= 0.9 * usual && shortestLink(best.places) >= 90) break;
   }
-  if (best) return best.places[0].radius < usual || best.type < scale ? best : withLongerRows(best, area);
+  if (best) return !hasRows || best.places[0].radius < usual || best.type < scale ? best : withLongerRows(best, area);
   const sizes = {type: 0.8, cells: 0, hasOnlyNames: true};
   /** @type {(radius: number) => Place[]} */
   const plain = radius => ringOf(count, area, {...sizes, radius}, count > 1 ? "beside" : "below", 0);

@@ -2,7 +2,8 @@
 // The playhead of one run, and what is shown for it.
 /* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, asksMe, button, byId, countWhile, decisionParts,
    drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, isPhone, labels,
-   linkToVariant, notify, progress, questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
+   linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds, sequelOf, showMenu, visit,
+   withoutAnswers */
 /* exported Player */
 "use strict";
 
@@ -46,10 +47,12 @@ class Player {
     /** @type {{frame: number, time: number, step: number} | undefined} */
     this.steppedFrom = undefined; // It takes the place of its step's end, so that stepping back restores the picture.
     this.hasLongLogs = this.captions.length > 0 && this.film.nodes.some(node => node.log.some(row => row[2] >= 8));
-    this.repaired = ""; // Under a step, a phone has room only for the leader's log and that of this node.
     this.isTurning = false; // on the way to the next caption, after Next
     this.currentUntil = Infinity; // Later than this, the caption that is shown is dated.
-    this.drawn = {frame: -1, step: -2, sentences: -1, toldFrame: -1, controlsAt: 0, isDated: false};
+    this.drawn = {frame: -1, step: -2, sentences: -1, toldFrame: -1, controlsAt: 0, isDated: false,
+      told: /** @type {number[] | undefined} */ (undefined)};
+    /** @type {Scene | undefined} */
+    this.scene = undefined; // of the frame that is drawn
     /** @type {Subject} */
     this.selected = {};
     this.question = -1; // of Why; -1 while it is closed
@@ -565,6 +568,14 @@ class Player {
     });
   }
 
+  /** @param {Moment} view */
+  sceneOf(view) {
+    const {film, frame, selected, step, highlight, isSlow, shows} = view;
+    // The time is that of the frame, so that pausing between two frames changes nothing.
+    return withoutAnswers(!engine ? recordedScene(view) : this.ask("scene", {...selected, time: film.times[frame],
+      highlight, isTold: step ? 1 : 0, isSlow: Number(isSlow), hasLogs: Number(shows("everything"))}), view);
+  }
+
   draw(isForced = false) {
     const {film, frame, time, step, drawn, captions} = this;
     const caption = captions[step];
@@ -574,27 +585,24 @@ class Player {
       {show: undefined};
     const told = this.told === this.stepAt(frame) ? this.told : undefined;
     const actor = told && film.nodes[told[3]];
-    /** @type {View} */
-    const view = {film, frame, time, selected: this.selected, step: told,
+    const isHeld = !this.animation && (this.told || this.quiz.question || (caption && caption.time === time));
+    const speed = this.isTurning ? film.style.fastestSlowMotion : isHeld ? 0 : Number(speedBox.value);
+    /** @type {Moment} */
+    const moment = {film, frame, time, selected: this.selected, step: told,
       highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
-      speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
+      speed, isSlow: speed <= film.style.fastestSlowMotion,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
-      shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
-    const isOpen = Boolean(view.isAsking);
-    view.isAsking = isOpen || this.approachesQuestion();
-    const teller = this.told && film.nodes[this.told[3]];
-    const leader = film.nodes[rowAt(film.summary, frame)[0]];
-    if (this.isTurning && this.hasLongLogs && teller && leader && isPhone()) {
-      if (teller !== leader) this.repaired = teller.name;
-      view.onlyLogs = [leader.name, this.repaired];
-    }
-    view.isCrowded = isPhone() && Boolean(this.quiz.question || (caption && caption.question && !this.animation));
+      shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.story.showsValues)};
+    const isOpen = Boolean(moment.isAsking);
+    moment.isAsking = isOpen || this.approachesQuestion();
     const challenge = this.challenge();
-    if (challenge) challenge.preview(view);
-    this.quiz.focus(view);
+    if (challenge) challenge.preview(moment);
+    this.quiz.focus(moment);
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
-    const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
+    const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame || told !== drawn.told;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
+    if (hasChanged || !this.scene) this.scene = this.sceneOf(moment);
+    const view = {...moment, scene: this.scene};
     const hasNews = isForced || step !== drawn.step || sentences !== drawn.sentences;
     const toldFrame = told ? told[0] : this.told ? Infinity : -1; // A sentence whose step has passed is dated.
     if (caption && hasNews) this.currentUntil = this.endOfPresent(caption.time);
@@ -622,7 +630,7 @@ class Player {
     const now = performance.now();
     const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.
     if (showsTime) this.drawControls();
-    this.drawn = {frame, step, sentences, toldFrame, controlsAt: showsTime ? now : drawn.controlsAt,
+    this.drawn = {frame, step, sentences, told, toldFrame, controlsAt: showsTime ? now : drawn.controlsAt,
       isDated: time > this.currentUntil};
   }
 }

@@ -82,14 +82,13 @@ class Quiz {
 
   /**
    * Marks the message and its receiver. A phone has room for only two logs above the question.
-   * @param {View} view
+   * @param {Moment} view
    */
   focus(view) {
     if (!this.question) return;
-    const {node, sender, packet} = this.question;
+    const {node, packet} = this.question;
     view.highlight = [node];
     if (Object.values(view.selected).every(each => !each)) view.selected = {packet};
-    if (isPhone()) view.onlyLogs = [node, sender];
   }
 
   /** Returns true if the playhead has left the question. */

@@ -2,24 +2,22 @@
 #include "raftcore/teaching/page/film.h"
 
 #include "raftcore/analysis/index/judge.h"
-#include "raftcore/analysis/narration/datacenterwords.h"
-#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
-#include "raftcore/analysis/narration/scenelabels.h"
-#include "raftcore/analysis/narration/sides.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <utility>
 
 namespace raft::page {
@@ -146,7 +144,7 @@ Error tooLong(const trace::TraceStore& run, Time from, std::uint64_t first, std:
 
 class Camera::Impl {
 public:
-    Impl(const trace::TraceStore& run, Time from, std::set<std::uint64_t> stops)
+    Impl(const trace::TraceStore& run, Scenes scenes, Time from, Stops stops)
         : m_run(run)
         , m_state(run.header())
         , m_indexer(run.header(), ui::annotatorFor(run.header()))
@@ -162,6 +160,7 @@ public:
                   const NodeState* node = m_state.node(id);
                   return node != nullptr ? std::optional(node->configuration) : std::nullopt;
               })
+        , m_hasScenes(scenes == Scenes::Recorded)
         , m_stops(std::move(stops))
         , m_now(from)
     {
@@ -212,7 +211,7 @@ public:
 private:
     enum class Fate : std::uint8_t { Delivered, Lost, InFlight };
     struct NodeTracks {
-        Track state, facts, timer, log, entries, overwrites, commits, overlay, counts;
+        Track state, facts, timer, log, entries, overwrites, commits;
         std::map<Index, EntryPtr> shown;
         Index changedFrom;
     };
@@ -248,8 +247,6 @@ private:
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
-        m_hasClientNews = m_hasClientNews
-            || is.operator()<Requested, Responded, Stopped, RoleChanged, Violated, LogTruncated>();
         m_touched.insert(event.node);
     }
 
@@ -258,42 +255,53 @@ private:
         const ui::StepStory story = ui::tellStep(step, m_state, m_run, runIndex());
         m_step = {textOf(story.sentence), textOf(story.reasons), placeOf(first.node)};
         m_stepSpan = step;
+        m_stepEvent = first;
     }
 
-    // Few of them differ, so each is stored once, as a text.
-    std::int64_t codeOf(const ui::scene::Overlay& overlay)
+    // Few parts of scenes differ, so each is stored once, as a text.
+    Row rowOf(const Value::Members& parts)
     {
-        Values values{ui::scene::checkWords(overlay), static_cast<int>(overlay.verdict),
-                      overlay.prevLogIndex.value(), overlay.prevLogTerm.value()};
-        for (const EntryPtr& entry : overlay.entries)
-            values.emplace_back(entry->term.value());
-        return textOf(Value(values).json());
+        Row row;
+        for (const auto& [name, part] : parts)
+            row.push_back(part.json() == "[]" ? 0 : textOf(part.json()));
+        return row;
     }
 
-    void shootStep()
+    void shootScenes(bool endsStep)
     {
-        if (m_step.empty() || m_state.n < m_stepSpan.last)
-            return;
-        std::optional<ui::scene::Overlay> own;
-        if (!m_state.ended.empty() && m_state.ended.back().event == m_stepSpan.first)
-            own = ui::scene::overlayOf(m_state.ended.back().packet.id, m_state, m_run.header());
-        m_step.push_back(own ? codeOf(*own) : 0);
-        m_steps.add(frame(), std::exchange(m_step, {}));
-        const ui::scene::Overlays recent = ui::scene::recentOverlays(m_state, m_run.header(), m_now);
-        for (auto& [id, tracks] : m_nodes) {
-            const auto found = recent.find(id);
-            if (found == recent.end())
-                tracks.overlay.set(frame(), {});
-            else
-                tracks.overlay.set(
-                    frame(),
-                    {codeOf(found->second), (*found->second.handledAt + ui::scene::commitStays).count()});
+        using ui::scene::Focus;
+        ui::scene::Viewing viewing = viewingOf(m_state, m_run.header(), m_now);
+        if (m_overwriteFrame >= 0)
+            viewing.news = m_news.at(m_run, m_state.n, m_now, 0);
+        const ui::scene::Scene usual = ui::scene::sceneOf(m_state, viewing);
+        m_cards.set(frame(), rowOf(cardsOf(usual, m_state, viewing)));
+        m_usual.set(frame(), rowOf(labelsOfFocus(usual, m_state)));
+        const auto addLabels = [&](std::optional<Focus> focus, Row& row) {
+            viewing.focus = std::move(focus);
+            std::ranges::copy(rowOf(labelsOfFocus(ui::scene::sceneOf(m_state, viewing), m_state)),
+                              std::back_inserter(row));
+        };
+        if (endsStep)
+            addLabels(ui::scene::focusOnEvent(m_stepEvent, m_state, Focus::Source::Sentence), m_step);
+        for (auto [stop, end] = m_stops.equal_range(m_state.n); stop != end; ++stop) {
+            if (stop->second.empty())
+                continue;
+            TextList names;
+            for (const NodeId& node : stop->second)
+                names.push_back(ui::text::of(node));
+            Row row{textOf(Text::join(names, ","))};
+            addLabels(Focus{Focus::Source::Sentence, stop->second}, row);
+            m_captions.add(frame(), row);
         }
     }
 
     void shoot()
     {
-        shootStep();
+        const bool endsStep = !m_step.empty() && m_state.n >= m_stepSpan.last;
+        if (m_hasScenes)
+            shootScenes(endsStep);
+        if (endsStep)
+            m_steps.add(frame(), std::exchange(m_step, {}));
         for (const NodeState& node : m_state.nodes) {
             NodeTracks& tracks = m_nodes[node.id];
             m_concernsAll = m_concernsAll || !tracks.state.isSet();
@@ -305,10 +313,8 @@ private:
         m_touched.clear();
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
-            shootFaults();
-        shootNotices();
-        if (std::exchange(m_hasClientNews, false))
-            shootClient();
+            shootCuts();
+        shootLosses();
         const NodeState* leader = leaderInForce(m_state);
         m_summary.set(
             frame(),
@@ -337,8 +343,6 @@ private:
                                            {"log", tracks.log.take()},
                                            {"entries", tracks.entries.take()},
                                            {"overwrites", tracks.overwrites.take()},
-                                           {"overlay", tracks.overlay.take()},
-                                           {"counts", tracks.counts.take()},
                                            {"commits", tracks.commits.take()}}));
         }
         return Value::object({{"times", std::exchange(m_times, {})},
@@ -348,11 +352,11 @@ private:
                               {"packets", m_packets.take()},
                               {"open", open.take()},
                               {"summary", m_summary.take()},
-                              {"faults", m_faults.take()},
-                              {"sides", m_sides.take()},
-                              {"centers", m_centers.take()},
-                              {"notices", m_notices.take()},
-                              {"client", m_client.take()},
+                              {"cuts", m_cuts.take()},
+                              {"losses", m_losses.take()},
+                              {"cards", m_cards.take()},
+                              {"usual", m_usual.take()},
+                              {"captions", m_captions.take()},
                               {"sentences", m_sentences.take()},
                               {"steps", m_steps.take()},
                               {"requests", std::exchange(m_newRequests, {})},
@@ -369,11 +373,7 @@ private:
     {
         return knows(fact) ? whole(value) : -1;
     }
-    [[nodiscard]] Duration usualDelay() const
-    {
-        return std::max(m_run.header().dataCenters.longestDelay(m_run.header().delay), Duration(1'000));
-    }
-    [[nodiscard]] Duration replyStays() const { return 8 * usualDelay(); }
+    [[nodiscard]] Duration usualDelay() const { return usualDelayOf(m_run.header()); }
     [[nodiscard]] std::int64_t placeOf(const NodeId& id) const
     {
         const NodeState* node = m_state.node(id);
@@ -428,10 +428,8 @@ private:
     {
         const NodeState* node = m_state.node(event.node);
         if (const auto* commit = std::get_if<CommitAdvanced>(&event.body)) {
-            m_nodes[event.node].commits.add(
-                frame(),
-                {whole(commit->to.value()) - whole(commit->from.value()),
-                 std::holds_alternative<why::QuorumReached>(commit->why) ? 1 : 0});
+            m_nodes[event.node].commits.add(frame(),
+                                            {whole(commit->to.value()) - whole(commit->from.value())});
         } else if (const auto* truncated = std::get_if<LogTruncated>(&event.body);
                    truncated != nullptr && node != nullptr) {
             Row row;
@@ -487,7 +485,7 @@ private:
             {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
              textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
-             textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))), 0});
+             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))) : 0});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -496,11 +494,6 @@ private:
             facts.insert(facts.end(),
                          {placeOf(peer.peer), whole(peer.next.value()), whole(peer.match.value())});
         tracks.facts.set(frame(), facts);
-        Row counts;
-        for (const ui::scene::CommitCount& count : ui::scene::commitCountsOf(node, m_state))
-            counts.insert(counts.end(),
-                          {whole(count.index.value()), textOf(count.words), count.isBlocked ? 1 : 0});
-        tracks.counts.set(frame(), knows(Known::Rules) ? counts : Row());
         const auto& timer = node.electionTimer;
         tracks.timer.set(frame(),
                          timer && node.up && !node.paused && !m_state.electionsByHand
@@ -528,12 +521,9 @@ private:
         tracks.changedFrom = log.lastIndex().next();
     }
 
-    void shootFaults()
+    void shootCuts()
     {
-        TextList faults;
-        for (const ui::FaultGroup& group : ui::groupedByAction(m_state.faults))
-            faults.push_back(ui::wordsOfFaults(group, m_state.dataCenters));
-        Row cuts{textOf(Text::join(faults, " · "))};
+        Row cuts;
         const index::LinkFaults links(m_state, m_now);
         for (const NodeState& from : m_state.nodes) {
             for (const NodeState& to : m_state.nodes) {
@@ -541,65 +531,18 @@ private:
                     cuts.insert(cuts.end(), {placeOf(from.id), placeOf(to.id)});
             }
         }
-        m_faults.set(frame(), cuts);
-        const std::vector<ui::Side> sides = ui::sidesOf(m_state);
-        const std::vector<std::size_t> places = ui::placesFor(sides, m_state.nodes.size(), true);
-        Row row{std::ssize(places)};
-        std::ranges::transform(places, std::back_inserter(row), whole);
-        for (const ui::Side& side : sides) {
-            const ui::Standing standing = ui::standingOf(side, m_state);
-            row.insert(row.end(), {textOf(standing.label), standing.hasMajority ? 1 : 0, std::ssize(side)});
-            std::ranges::transform(side, std::back_inserter(row), whole);
-        }
-        m_sides.set(frame(), row);
-        shootDataCenters();
+        m_cuts.set(frame(), cuts);
     }
 
-    void shootDataCenters()
+    void shootLosses()
     {
-        const std::vector<ui::scene::DataCenterLabel> labels = ui::scene::labelsOfFrames(m_state);
-        Row row{std::ssize(labels)};
-        for (const ui::scene::DataCenterLabel& label : labels)
-            row.insert(row.end(),
-                       {textOf(ui::text::of(label.name)), textOf(label.title), textOf(label.verdict),
-                        textOf(label.verdict), static_cast<int>(label.tone), std::ssize(label.nodes)});
-        for (const ui::scene::PairLabel& pair :
-             ui::scene::labelsOfPairs(m_state, m_run.header().delay, m_now))
-            row.insert(row.end(),
-                       {whole(pair.one), whole(pair.other), textOf(pair.delay), textOf(pair.about)});
-        m_centers.set(frame(), row);
-    }
-
-    void shootNotices()
-    {
-        Row row{whole(ui::scene::violatedIndexOf(m_state).value()),
-                textOf(ui::scene::violationNotice(m_state)),
-                textOf(ui::scene::jointNotice(m_state, knows(Known::Progress)))};
+        Row row{whole(ui::scene::violatedIndexOf(m_state).value())};
         const ui::scene::LostWrites lost(m_state);
         for (const NodeState& node : m_state.nodes) {
             for (const Index index : lost.keptBy(node))
                 row.insert(row.end(), {placeOf(node.id), whole(index.value())});
         }
-        m_notices.set(frame(), row);
-    }
-
-    void shootClient()
-    {
-        Row row;
-        for (const trace::ClientRequestView* asked : ui::scene::requestsOf(m_state, m_now - replyStays())) {
-            const ui::scene::RequestLabel label = ui::scene::labelOf(*asked, m_state);
-            const auto& reply = asked->response;
-            row.insert(row.end(),
-                       {textOf(label.what + " " + label.where), textOf(label.state),
-                        !reply                                     ? 0
-                            : label.showsLoss                      ? 2
-                            : label.mayBeStale                     ? 3
-                            : reply->outcome == trace::Outcome::Ok ? 1
-                                                                   : 2,
-                        ui::scene::hasArrow(*asked, m_state) ? placeOf(asked->node) : -1,
-                        asked->askedAt.count(), (asked->changedAt + replyStays()).count()});
-        }
-        m_client.set(frame(), row);
+        m_losses.set(frame(), row);
     }
 
     void followAll()
@@ -656,10 +599,13 @@ private:
                 textOf(ui::scene::meaningOf(kind))};
         const std::int64_t description = row[4];
         if (const auto* request = std::get_if<AppendEntries>(packet.msg.get());
-            request != nullptr && m_requests.insert(description).second)
-            m_newRequests.push_back({description,
-                                     codeOf({packet.id, packet.from, packet.to, request->prevLogIndex,
-                                             request->prevLogTerm, request->entries})});
+            m_hasScenes && request != nullptr && m_requests.insert(description).second) {
+            // Several links carry the same request, so the page fills in the nodes.
+            const ui::scene::Overlay overlay{
+                packet.id,       NodeId("%1"), NodeId("%2"), request->prevLogIndex, request->prevLogTerm,
+                request->entries};
+            m_newRequests.push_back({description, textOf(valueOf({overlay, titleOf(overlay)}).json())});
+        }
         const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
         row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
         for (const ui::scene::CarriedEntry& entry : cargo.entries)
@@ -678,7 +624,9 @@ private:
     trace::ClusterState m_state;
     index::Indexer m_indexer;
     Narrator m_narrator;
-    std::set<std::uint64_t> m_stops;
+    bool m_hasScenes;
+    Stops m_stops;
+    ui::scene::NewsReader m_news;
     Time m_now;
     std::map<NodeId, NodeTracks> m_nodes;
     std::set<NodeId> m_touched;
@@ -686,11 +634,11 @@ private:
     Row m_commitStatus;
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
-    bool m_hasClientNews = true;
-    Track m_summary, m_faults, m_sides, m_centers, m_notices, m_client, m_packets, m_sentences, m_steps;
+    Track m_summary, m_cuts, m_losses, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;
-    std::set<std::int64_t> m_requests; // the descriptions of the AppendEntries whose overlays the page has
+    trace::Event m_stepEvent;          // its first
+    std::set<std::int64_t> m_requests; // the descriptions of the AppendEntries whose strips the page has
     std::vector<Row> m_newRequests;
     bool m_hasUntoldCommand = false;
     std::int64_t m_overwriteFrame = -1;
@@ -700,8 +648,8 @@ private:
     std::uint64_t m_shotEvent = 0;
 };
 
-Camera::Camera(const trace::TraceStore& run, Time from, std::set<std::uint64_t> stops)
-    : m_impl(std::make_unique<Impl>(run, from, std::move(stops)))
+Camera::Camera(const trace::TraceStore& run, Scenes scenes, Time from, Stops stops)
+    : m_impl(std::make_unique<Impl>(run, scenes, from, std::move(stops)))
 { }
 
 Camera::~Camera() = default;
@@ -728,7 +676,7 @@ Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std
     const std::uint64_t last = run.firstAtOrAfter(end + Duration(1)) - 1;
     if (last + 1 - first > mostPageEvents)
         return tooLong(run, begin, first, last + 1 - first);
-    if (auto film = Camera(run, begin).take(last, end, progress))
+    if (auto film = Camera(run, Camera::Scenes::Recorded, begin).take(last, end, progress))
         return std::move(*film);
     return Error{PageTr::tr("the export was canceled")};
 }

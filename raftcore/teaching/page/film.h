@@ -6,7 +6,7 @@
 #include "raftcore/trace/store.h"
 
 #include <functional>
-#include <set>
+#include <map>
 
 namespace raft::index {
 class RunIndex;
@@ -27,11 +27,17 @@ constexpr PacketId packetOfNumber(std::uint64_t number)
     return {number / packetCopies, static_cast<std::uint8_t>(number % packetCopies)};
 }
 
+// Events after which a frame is needed, each with the nodes that a caption points out there.
+using Stops = std::multimap<std::uint64_t, std::vector<NodeId>>;
+
 // Turns a run into everything that the page draws of it, as resources/page/film.js describes it. There is a frame for
 // each instant and each step, and one after each event in `stops`. The run must outlive the camera, and may grow.
 class Camera {
 public:
-    Camera(const trace::TraceStore& run, Time from = {}, std::set<std::uint64_t> stops = {});
+    // A page with an engine asks it for each scene. Any other page needs them in the film.
+    enum class Scenes : std::uint8_t { Asked, Recorded };
+
+    Camera(const trace::TraceStore& run, Scenes scenes, Time from = {}, Stops stops = {});
     ~Camera();
     Camera(const Camera&) = delete;
     Camera& operator=(const Camera&) = delete;

@@ -10,6 +10,14 @@
 
 namespace raft::page {
 
+namespace {
+
+struct LogsTr {
+    RAFT_TR_CONTEXT(ui::LogsView)
+};
+
+} // namespace
+
 Value labels()
 {
     const cluster::Command electionsByHand = cluster::command::ElectionsByHand{};
@@ -23,9 +31,10 @@ Value labels()
         {"known", PageTr::tr("Known to be committed")},
         {"uncommitted", PageTr::tr("Not known to be committed")},
         {"gone", PageTr::tr("Overwritten")},
-        {"justOverwritten", Text()},
+        {"index", LogsTr::tr("index")},
+        {"termWord", LogsTr::tr("term %1").arg(Text())},
+        {"keepsMarks", ui::scene::progressWords(NodeId("%1"))},
         {"aboutNextIndex", ui::scene::aboutNextIndex()},
-        {"justDeleted", Text()},
         {"aboutMatchIndex", ui::scene::aboutMatchIndex()},
         {"commitsRange", PageTr::tr("commits entries %1 to %2")},
         {"clickRing", PageTr::tr("There is no leader. Click a node's ring to start its election.")},
@@ -155,7 +164,6 @@ Value labels()
         {"messages", PageTr::tr("Messages in flight")},
         {"role", PageTr::tr("Role")},
         {"sent", PageTr::tr("Sent")},
-        {"client", PageTr::tr("Client")},
         {"resume", PageTr::tr("Back to the lesson")},
         {"ownRun", PageTr::tr("This is your own run now. The lesson continues where you left it.")},
         {"handIn", PageTr::tr("Hand in")},

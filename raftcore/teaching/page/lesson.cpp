@@ -175,11 +175,11 @@ private:
 
 } // namespace
 
-std::set<std::uint64_t> StagedLesson::stops() const
+Stops StagedLesson::stops() const
 {
-    std::set<std::uint64_t> events{assignment ? assignment->startEvent : 0};
+    Stops events{{assignment ? assignment->startEvent : 0, {}}};
     for (const scenario::Moment& moment : moments)
-        events.insert(moment.n);
+        events.emplace(moment.n, moment.highlight);
     return events;
 }
 

@@ -15,7 +15,7 @@ struct StagedLesson {
     Value story{};                   // the texts and captions, as resources/page/film.js describes them
     std::vector<std::string> goal{}; // the words of its parts
 
-    [[nodiscard]] std::set<std::uint64_t> stops() const;
+    [[nodiscard]] Stops stops() const;
 };
 
 struct Student {

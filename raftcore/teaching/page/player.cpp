@@ -23,6 +23,7 @@
 #include "raftcore/teaching/page/menus.h"
 #include "raftcore/teaching/page/positions.h"
 #include "raftcore/teaching/page/runlink.h"
+#include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/trace/history.h"
 
 #include <algorithm>
@@ -135,6 +136,8 @@ public:
             return Value::object(
                 {{"time", next <= m_run.lab->now() + ui::longestStepWait ? next : Time(-1)}});
         }
+        if (ask == "scene")
+            return scene(request);
         if (ask == "give")
             return give(request);
         if (ask == "undo")
@@ -202,6 +205,7 @@ private:
         m_history = std::make_unique<trace::History>(m_run.lab->trace());
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
         m_failsByWaiting.reset();
+        m_news = {};
         m_quiz.beginRun();
     }
 
@@ -220,7 +224,7 @@ private:
     {
         const bool isNew = !m_camera;
         if (isNew)
-            m_camera = std::make_unique<Camera>(events(), Time(), m_run.stops());
+            m_camera = std::make_unique<Camera>(events(), Camera::Scenes::Asked, Time(), m_run.stops());
         return Value::object({{"isNew", isNew},
                               {"story", isNew ? m_run.story : Value()},
                               {"isLive", !m_isLesson},
@@ -375,6 +379,50 @@ private:
                     Value::object({{"title", item.title}, {"command", cluster::toJson(item.command)}}));
         }
         return Value::object({{"items", items}});
+    }
+
+    // What the user has selected, or else the step that is told, or else the nodes of the caption.
+    std::optional<ui::scene::Focus> focusOf(const Request& request, const trace::ClusterState& state)
+    {
+        using ui::scene::Focus;
+        constexpr Focus::Source user = Focus::Source::User;
+        const ui::Subject subject = request.subject();
+        if (const auto* node = std::get_if<ui::NodeRef>(&subject);
+            node != nullptr && state.node(node->node) != nullptr)
+            return Focus{user, {node->node}};
+        if (const auto* entry = std::get_if<ui::EntryRef>(&subject))
+            return Focus{.source = user, .nodes = {entry->node}, .index = entry->index};
+        if (const auto* link = std::get_if<ui::LinkRef>(&subject))
+            return Focus{user, {}, link->from, link->to};
+        if (const auto* packet = std::get_if<ui::PacketRef>(&subject)) {
+            if (auto focus = ui::scene::focusOnPacket(packet->packet, state, user))
+                return focus;
+        }
+        if (request.number("isTold") != 0) {
+            const auto step = ui::RunSteps(m_camera->indexOfRun()).at(state.n);
+            trace::Event first;
+            if (step && events().read(step->first, first))
+                return ui::scene::focusOnEvent(first, state, Focus::Source::Sentence);
+        }
+        Focus focus{Focus::Source::Sentence};
+        for (const std::string& name : request.list("highlight"))
+            focus.nodes.emplace_back(name.substr(0, 15));
+        return focus.nodes.empty() ? std::nullopt : std::optional(focus);
+    }
+
+    Value scene(const Request& request)
+    {
+        const trace::ClusterState& state = stateAt(request);
+        ui::scene::Viewing viewing = viewingOf(state, events().header(), request.time());
+        viewing.focus = focusOf(request, state);
+        viewing.isSlow = request.number("isSlow") != 0;
+        viewing.news = m_news.at(events(), state.n, viewing.playhead, 0);
+        if (request.number("hasLogs") == 0)
+            viewing.logs = {};
+        const ui::scene::Scene scene = ui::scene::sceneOf(state, viewing);
+        Value::Members parts = cardsOf(scene, state, viewing);
+        std::ranges::move(labelsOfFocus(scene, state), std::back_inserter(parts));
+        return Value::object(parts);
     }
 
     Value why(const Request& request)
@@ -557,6 +605,7 @@ private:
     std::unique_ptr<Camera> m_camera;
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
+    ui::scene::NewsReader m_news;
     ui::quiz::Quiz m_quiz;
     SlicedSearch m_search;
     std::optional<bool> m_failsByWaiting; // after the last move of the budget

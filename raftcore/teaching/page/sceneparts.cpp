@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/sceneparts.h"
+
+#include "raftcore/analysis/narration/faultgroups.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::page {
+
+using trace::ClusterState;
+using ui::scene::Scene;
+
+namespace {
+
+std::int64_t positionOf(const NodeId& id, const ClusterState& state)
+{
+    const trace::NodeState* node = state.node(id);
+    return node != nullptr ? node - state.nodes.data() : -1;
+}
+
+Values positionsOf(const std::vector<NodeId>& ids, const ClusterState& state)
+{
+    Values positions;
+    for (const NodeId& id : ids) {
+        if (state.node(id) != nullptr)
+            positions.emplace_back(positionOf(id, state));
+    }
+    return positions;
+}
+
+Values noticesIn(const Scene& scene)
+{
+    constexpr std::array ids{"violation", "", "joint", "faults"}; // by kind
+    Values notices;
+    for (const ui::scene::Notice& notice : scene.notices)
+        notices.emplace_back(Values{ids.at(static_cast<std::size_t>(notice.kind)), notice.words});
+    return notices;
+}
+
+Values requestsIn(const Scene& scene, const ClusterState& state, Duration replyStays)
+{
+    Values requests;
+    for (const trace::ClientRequestView* asked : scene.requests) {
+        const ui::scene::RequestLabel label = ui::scene::labelOf(*asked, state);
+        const auto& reply = asked->response;
+        const char* look = !reply                  ? "waiting"
+            : label.showsLoss                      ? "wrong"
+            : label.mayBeStale                     ? "local"
+            : reply->outcome == trace::Outcome::Ok ? "right"
+                                                   : "wrong";
+        requests.push_back(
+            Value::object({{"what", label.what + " " + label.where},
+                           {"state", label.state},
+                           {"look", look},
+                           {"node", ui::scene::hasArrow(*asked, state) ? positionOf(asked->node, state) : -1},
+                           {"askedAt", asked->askedAt},
+                           {"stays", asked->changedAt + replyStays - asked->askedAt}}));
+    }
+    return requests;
+}
+
+Value partitionIn(const Scene& scene, const ClusterState& state)
+{
+    std::vector<ui::Side> groups;
+    Values sides;
+    for (const auto& [nodes, standing] : scene.sides) {
+        groups.push_back(nodes);
+        sides.push_back(Value::object({{"label", standing.label},
+                                       {"look", standing.hasMajority ? "majority" : "minority"},
+                                       {"nodes", nodes}}));
+    }
+    const auto places = groups.empty() ? ui::Side() : ui::placesFor(groups, state.nodes.size(), true);
+    return Value::object({{"places", places}, {"sides", sides}});
+}
+
+Value centersIn(const Scene& scene, const ClusterState& state)
+{
+    constexpr std::array looks{"local", "right", "fatal", "wrong"}; // by tone
+    Values all;
+    for (const ui::scene::DataCenterLabel& label : scene.frames)
+        all.push_back(Value::object({{"name", label.name.view()},
+                                     {"title", label.title},
+                                     {"verdict", label.verdict},
+                                     {"look", looks.at(static_cast<std::size_t>(label.tone))},
+                                     {"nodes", positionsOf(label.nodes, state)}}));
+    Values pairs;
+    for (const ui::scene::PairLabel& pair : scene.pairs)
+        pairs.push_back(Value::object({{"one", pair.one},
+                                       {"other", pair.other},
+                                       {"delay", pair.delay},
+                                       {"about", pair.about},
+                                       {"look",
+                                        pair.isCut          ? "wrong cut"
+                                            : pair.hasFault ? "wrong"
+                                                            : "local"},
+                                       {"isEven", pair.isEven}}));
+    return Value::object({{"all", all}, {"pairs", pairs}});
+}
+
+// A packet is known by its link and its words, because those recur and its number does not.
+Values packetNamesIn(const Scene& scene, const ClusterState& state)
+{
+    Values names;
+    const auto add = [&](const trace::PacketState& packet, const Text& words, bool isLost) {
+        names.emplace_back(
+            Values{positionOf(packet.from, state), positionOf(packet.to, state), words, isLost});
+    };
+    const auto chosen =
+        scene.describesPacket ? state.inFlight.find(*scene.focus.packet) : state.inFlight.end();
+    if (chosen != state.inFlight.end() && chosen->second.msg)
+        add(chosen->second, ui::scene::nameOf(*chosen->second.msg), false);
+    for (const auto& [id, words] : scene.packetNames) {
+        const auto isMeant = [&id](const trace::EndedPacket& each) { return each.packet.id == id; };
+        if (const auto flying = state.inFlight.find(id); flying != state.inFlight.end())
+            add(flying->second, words, false);
+        else if (const auto ended = std::find_if(state.ended.rbegin(), state.ended.rend(), isMeant);
+                 ended != state.ended.rend())
+            add(ended->packet, words, true);
+    }
+    return names;
+}
+
+} // namespace
+
+Duration usualDelayOf(const trace::Header& header)
+{
+    return std::max(header.dataCenters.longestDelay(header.delay), Duration(1'000));
+}
+
+ui::scene::Viewing viewingOf(const ClusterState& state, const trace::Header& header, Time playhead)
+{
+    ui::scene::Viewing viewing;
+    viewing.playhead = playhead;
+    viewing.fade = 2 * usualDelayOf(header);
+    viewing.isSlow = true;
+    if (header.knows(trace::Known::Logs))
+        viewing.logs = {.notes = 2, .hasStrip = true};
+    viewing.header = &header;
+    viewing.usualDelay = header.delay;
+    viewing.votes = header.knows(trace::Known::Votes);
+    viewing.progress = header.knows(trace::Known::Progress);
+    viewing.client = true;
+    TextList faults; // The page has no other place for them.
+    for (const ui::FaultGroup& group : ui::groupedByAction(state.faults))
+        faults.push_back(ui::wordsOfFaults(group, state.dataCenters));
+    viewing.remark = Text::join(faults, " · ");
+    return viewing;
+}
+
+Value::Members cardsOf(const Scene& scene, const ClusterState& state, const ui::scene::Viewing& viewing)
+{
+    return {{"notices", noticesIn(scene)},
+            {"requests", requestsIn(scene, state, viewing.playhead - freshSince(viewing))},
+            {"partition", partitionIn(scene, state)},
+            {"centers", centersIn(scene, state)}};
+}
+
+Value::Members labelsOfFocus(const Scene& scene, const ClusterState& state)
+{
+    constexpr std::array looks{"count", "count blocked", "progress"}; // by kind
+    Values notes;
+    for (const auto& [node, words] : scene.nodeNotes)
+        notes.emplace_back(Values{positionOf(node, state), words});
+    Values logNotes;
+    for (const ui::scene::LogNote& note : scene.logNotes)
+        logNotes.emplace_back(Values{looks.at(static_cast<std::size_t>(note.kind)), note.words});
+    Values marks;
+    for (const ui::scene::ProgressMark& mark : scene.marks)
+        marks.emplace_back(Values{positionOf(mark.follower, state), mark.next.value(), mark.match.value()});
+    const Value counted = scene.counted
+        ? Value(Values{scene.counted->index.value(), positionsOf(scene.counted->holders, state)})
+        : Value();
+    return {{"notes", notes},
+            {"names", packetNamesIn(scene, state)},
+            {"strip", scene.strip ? valueOf(*scene.strip) : Value()},
+            {"logNotes", logNotes},
+            {"marks", marks},
+            {"counted", counted}};
+}
+
+Value valueOf(const ui::scene::Strip& strip)
+{
+    constexpr std::array verdicts{"waiting", "right", "wrong", "wrong"};
+    const ui::scene::Overlay& request = strip.request;
+    Values terms{request.prevLogTerm.value()};
+    for (const EntryPtr& entry : request.entries)
+        terms.emplace_back(entry->term.value());
+    return Value::object({{"title", strip.title},
+                          {"from", request.from.view()},
+                          {"to", request.to.view()},
+                          {"verdict", verdicts.at(static_cast<std::size_t>(request.verdict))},
+                          {"check", strip.check},
+                          {"conflict", strip.conflict},
+                          {"previous", request.prevLogIndex.value()},
+                          {"terms", terms}});
+}
+
+} // namespace raft::page
