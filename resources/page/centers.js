@@ -63,7 +63,7 @@ function rowsIn(count, box, {type, hasOnlyNames}) {
   const title = (box.width >= WIDTH_OF_WHOLE_TITLE * type ? 22 : 34) * type;
   return Array.from({length: count}, (_, i) => {
     const [width, height] = [(box.width - 6) / (i + 1), (box.height - title - 3) / Math.ceil(count / (i + 1))];
-    const hasRoom = width >= (hasOnlyNames ? 26 : 84) * type;
+    const hasRoom = width >= (hasOnlyNames ? 30 : 88) * type;
     return {columns: i + 1, title, width, height, radius: hasRoom ? Math.min(width / 2.9, (height - 18 * type) / 2.9) : 0};
   }).reduce((best, each) => each.radius > best.radius ? each : best);
 }
@@ -84,10 +84,11 @@ function arrangeInBoxes(members, count, stage) {
   /** @type {Sizes} */
   let sizes = {radius: 0, type: scale, cells: 0};
   let size = {width: area.width / (members.length + 1), height: area.height / (members.length + 1)};
+  const tallest = members.length > 2 ? area.height / 2 : area.height; // The lines between taller boxes crowd each other.
   for (const words of [{type: scale}, {type: 0.8 * scale}, {type: 0.8, hasOnlyNames: true}]) {
     if (sizes.radius >= 15 * sizes.type) break; // A smaller disc would be lost above its own words.
     sizes = {...words, radius: 0, cells: 0};
-    for (const box of shares.flatMap(x => shares.map(y => ({width: area.width * x, height: area.height * y})))) {
+    for (const box of shares.flatMap(x => shares.map(y => ({width: area.width * x, height: tallest * y})))) {
       const radius = Math.floor(Math.min(usual, rowsIn(fullest, box, sizes).radius));
       const isBetter = radius > sizes.radius || (radius > 0 && radius === sizes.radius &&
         box.width * box.height < size.width * size.height);
@@ -105,7 +106,7 @@ function arrangeInBoxes(members, count, stage) {
     const y = boxes[own].y + (title + size.height - 18 * sizes.type) / 2 + 0.2 * radius +
       (row - (Math.ceil(all / columns) - 1) / 2) * height;
     return {x, y, radius, side: "below", isTucked: false,
-      room: {x: x - width / 2 + 1, y: y + 1.15 * radius, width: width - 2, height: 18 * sizes.type}};
+      room: {x: x - width / 2 + 3, y: y + 1.15 * radius, width: width - 6, height: 18 * sizes.type}};
   });
   return {...sizes, places, boxes, title};
 }

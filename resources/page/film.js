@@ -39,7 +39,7 @@
  *     each entry of a lost write
  * @property {Track} cards those parts of a Scene, as JSON. Only a film without an engine has scenes.
  * @property {Track} usual the other parts, for the usual focus
- * @property {Track} captions the nodes that a caption points out, and the parts for that focus
+ * @property {Track} captions the nodes that a caption points out, and the parts for that focus; -1 is the usual part
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation. These two go on with the
  *     milliseconds to read them, 1 for a key moment, 1 if they must not wait, and the range of a commit that includes
  *     an entry of the user.

@@ -50,6 +50,7 @@ function logRow(view, node, columns) {
       const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
       const entry = cell.appendChild(entryBox(view, `entry ${status}`, term, words));
       entry.classList.toggle("fresh", isJustCommitted(index));
+      entry.classList.toggle("violated", index === rowAt(film.losses, frame)[0]);
       entry.classList.toggle("lost", isLost(view, node, index));
       entry.title = `${index}: ${film.texts[contents || 0]}\n${labels[index <= committed ? "known" : status]}`;
       Object.assign(entry.dataset, {index, node: node.name});
@@ -71,7 +72,7 @@ function logRow(view, node, columns) {
 }
 
 /**
- * The notes, and the AppendEntries in focus under the same indexes as the logs.
+ * The AppendEntries in focus under the same indexes as the logs, and the notes.
  * @param {View} view
  * @param {number[]} columns
  */
@@ -92,9 +93,9 @@ function footerRows(view, columns) {
       : entryBox(view, index === previous ? "named" : "carried", term, index > previous && own === term ? words : 0));
   });
   const hasCheck = previous > 0 || verdict === "wrong";
-  return [...notes, line("line title", title), html("tr", `strip ${verdict}`, html("th", ""), ...cells),
+  return [line("line title", title), html("tr", `strip ${verdict}`, html("th", ""), ...cells),
     line("line checks", hasCheck ? html("b", verdict, html("span", "verdict", SIGNS[verdict]), " ", check) : "",
-      conflict ? html("b", "wrong", `${SIGNS.wrong} ${conflict}`) : "")];
+      conflict ? html("b", "wrong", `${SIGNS.wrong} ${conflict}`) : ""), ...notes];
 }
 
 /** @param {View} view */

@@ -184,10 +184,8 @@ function drawMessages(picture, view) {
   /** @type {(row: number[]) => boolean} */
   const hasEnded = row => row[1] >= 0 && frame >= row[0] + row[1];
   const packets = packetsAt(film, frame).filter(row => shows(isRoutine(row) ? "heartbeats" : "messages"));
-  const {maxLargeMessages, maxNodesWithLargeMessages} = film.style;
-  const flying = packets.filter(row => !hasEnded(row));
-  const isSlow = view.isSlow && film.nodes.length <= maxNodesWithLargeMessages &&
-    flying.filter(row => !isRoutine(row)).length <= maxLargeMessages;
+  const isSlow = view.isSlow &&
+    packets.filter(row => !hasEnded(row) && !isRoutine(row)).length <= film.style.maxLargeMessages;
   const names = new Map(scene.names.map(([from, to, words, isLost]) => {
     const meant = packets.filter(row => row[2] === from && row[3] === to &&
       (isLost ? hasEnded(row) && row[7] && !isRoutine(row) : !hasEnded(row) && film.texts[row[10]] === words));

@@ -98,6 +98,7 @@ function present(shown) {
   byId("player").classList.toggle("told", Boolean(player && shown.lesson && !shown.exercise));
   byId("player").classList.toggle("basics", shown.captions.length > 0 &&
     shown.captions.every(({show}) => show && !show.includes("everything")));
+  byId("player").classList.toggle("many", shown.film.nodes.length > shown.film.style.maxNodesWithLargeMessages);
   byId("player").classList.remove("asking");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
   byId("player").classList.toggle("challenge", Boolean(shown.challenge()));

@@ -76,12 +76,13 @@ function recordedScene(view) {
   if (chosen) return {...cards, notes: [], names: [], ...NO_LOG_LABELS, ...chosen};
   const caption = film.captions.slice(countWhile(film.captions, row => row[0] < frame))
     .find(row => row[0] === frame && film.texts[row[1]] === highlight.join());
+  const own = step && step[0] === frame ? step.slice(4) : caption ? caption.slice(2) : [];
   /** @type {Scene} */
-  const scene = {...cards, ...read(FOCUS_PARTS,
-    step && step[0] === frame ? step.slice(4) : caption ? caption.slice(2) : rowAt(film.usual, frame))};
+  const scene = {...cards, ...read(FOCUS_PARTS, rowAt(film.usual, frame).map((part, i) => own[i] >= 0 ? own[i] : part))};
   // The film has the scenes of slow motion. At speed, only what lasts can be read.
-  return isSlow ? scene
-    : {...scene, names: [], ...NO_LOG_LABELS, logNotes: scene.logNotes.filter(([look]) => look.includes("blocked"))};
+  const isStuck = rowAt(film.summary, frame)[4] === 1;
+  return isSlow ? scene : {...scene, names: [], ...NO_LOG_LABELS,
+    logNotes: scene.logNotes.filter(([look]) => look.includes(isStuck ? "count" : "blocked"))};
 }
 
 /**

@@ -247,6 +247,7 @@ private:
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
+        m_hasCardNews = m_hasCardNews || is.operator()<Requested, Responded, Violated, LogTruncated>();
         m_touched.insert(event.node);
     }
 
@@ -267,21 +268,32 @@ private:
         return row;
     }
 
+    // The scene of a large cluster takes long to make, and says little. So it is made only while it has labels or
+    // something happens that could give it some, and the steps have none of their own.
     void shootScenes(bool endsStep)
     {
         using ui::scene::Focus;
+        const bool isLarge = m_state.nodes.size() > ui::scene::maxNodesWithLargeMessages;
+        const bool hasNews =
+            std::exchange(m_hasCardNews, false) || m_concernsAll || m_stops.contains(m_state.n);
+        if (isLarge && !m_hasLabels && !hasNews)
+            return;
         ui::scene::Viewing viewing = viewingOf(m_state, m_run.header(), m_now);
+        viewing.isSlow = !isLarge;
         if (m_overwriteFrame >= 0)
             viewing.news = m_news.at(m_run, m_state.n, m_now, 0);
-        const ui::scene::Scene usual = ui::scene::sceneOf(m_state, viewing);
-        m_cards.set(frame(), rowOf(cardsOf(usual, m_state, viewing)));
-        m_usual.set(frame(), rowOf(labelsOfFocus(usual, m_state)));
+        const ui::scene::Scene scene = ui::scene::sceneOf(m_state, viewing);
+        m_hasLabels = !scene.notices.empty() || !scene.nodeNotes.empty() || !scene.logNotes.empty();
+        const Row usual = rowOf(labelsOfFocus(scene, m_state));
+        m_cards.set(frame(), rowOf(cardsOf(scene, m_state, viewing)));
+        m_usual.set(frame(), usual);
         const auto addLabels = [&](std::optional<Focus> focus, Row& row) {
             viewing.focus = std::move(focus);
-            std::ranges::copy(rowOf(labelsOfFocus(ui::scene::sceneOf(m_state, viewing), m_state)),
-                              std::back_inserter(row));
+            const Row own = rowOf(labelsOfFocus(ui::scene::sceneOf(m_state, viewing), m_state));
+            for (std::size_t i = 0; i < own.size(); ++i)
+                row.push_back(own[i] == usual[i] ? -1 : own[i]);
         };
-        if (endsStep)
+        if (endsStep && !isLarge)
             addLabels(ui::scene::focusOnEvent(m_stepEvent, m_state, Focus::Source::Sentence), m_step);
         for (auto [stop, end] = m_stops.equal_range(m_state.n); stop != end; ++stop) {
             if (stop->second.empty())
@@ -634,6 +646,8 @@ private:
     Row m_commitStatus;
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
+    bool m_hasCardNews = false;
+    bool m_hasLabels = false; // in the last scene
     Track m_summary, m_cuts, m_losses, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;

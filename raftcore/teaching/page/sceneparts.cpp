@@ -29,6 +29,15 @@ Values positionsOf(const std::vector<NodeId>& ids, const ClusterState& state)
     return positions;
 }
 
+// The nodes and the links show these faults, so they need no words unless they repeat.
+bool isDrawn(const trace::ActiveFault& active)
+{
+    using namespace trace::fault;
+    return !active.repeat
+        && (std::holds_alternative<Down>(active.fault) || std::holds_alternative<Pause>(active.fault)
+            || std::holds_alternative<Partition>(active.fault));
+}
+
 Values noticesIn(const Scene& scene)
 {
     constexpr std::array ids{"violation", "", "joint", "faults"}; // by kind
@@ -142,8 +151,10 @@ ui::scene::Viewing viewingOf(const ClusterState& state, const trace::Header& hea
     viewing.progress = header.knows(trace::Known::Progress);
     viewing.client = true;
     TextList faults; // The page has no other place for them.
-    for (const ui::FaultGroup& group : ui::groupedByAction(state.faults))
-        faults.push_back(ui::wordsOfFaults(group, state.dataCenters));
+    for (const ui::FaultGroup& group : ui::groupedByAction(state.faults)) {
+        if (!std::ranges::all_of(group, isDrawn))
+            faults.push_back(ui::wordsOfFaults(group, state.dataCenters));
+    }
     viewing.remark = Text::join(faults, " · ");
     return viewing;
 }

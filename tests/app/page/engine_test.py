@@ -8,7 +8,7 @@ from browser import RESOURCES, CourseTest
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
-LOGS = """return Object.fromEntries([...document.querySelectorAll("#logs tr")].slice(1).map(row =>
+LOGS = """return Object.fromEntries([...document.querySelectorAll("#logs tbody tr")].map(row =>
   [row.firstChild.textContent, [...row.querySelectorAll(".entry.committed")].map(cell => cell.dataset.command)]))"""
 PLACE = "const {x, y} = document.querySelector(arguments[0]).getBoundingClientRect(); return [x, y].map(Math.round)"
 

@@ -78,7 +78,7 @@ class Lessons(CourseTest):
         self.open(self.course, "lesson=07-figure-7&step=2")
         self.find("#next").click()
         self.wait(lambda: "S2 receives" in self.find("#caption").text)
-        self.assertIn("prevLogTerm at", self.find("#logs").text)
+        self.assertIn("from S1 to S2", self.find("#logs").text)
         self.find("#next").click()
         self.assertIn("took 19 rejections", self.find("#caption").text)
 

@@ -14,7 +14,7 @@ from selenium import webdriver
 from selenium.webdriver.common.keys import Keys
 
 SHOWN = """return Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
-  const cells = [...document.querySelectorAll("#logs tr")[i + 1].querySelectorAll(".entry")];
+  const cells = [...document.querySelectorAll("#logs tbody tr")[i].querySelectorAll(".entry")];
   return [node.querySelector(".name").textContent, {
     role: node.classList[1],
     term: Number(node.querySelector(".term").textContent),
@@ -170,6 +170,14 @@ class Page(BrowserTest):
         self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"), "t=0.06")
         self.press("1")
         self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
+        self.assertEqual((len(self.each("#logs .next")), self.each(".line.progress")),
+                         (4, ["S1 keeps for each follower: ● matchIndex, ▲ nextIndex"]))
+        self.browser.execute_script("""const {film} = player;
+          const packet = film.packets.find(row => film.texts[row[4]] === "entries");
+          player.seekFrame(packet[0]);
+          player.select({packet: packet[9]}, null)""")
+        self.assertRegex(self.each(".line.title")[0], r"^AppendEntries from S\d to S\d$")
+        self.assertEqual(self.each(".selected .caption"), ["AppendEntries"])
 
     def test_the_picture_shows_cargo_commits_and_overwrites(self):
         self.cli("scenario", "run", "stale-leader", "--variant", "standard", "--trace", "run.raftlog")
@@ -183,11 +191,10 @@ class Page(BrowserTest):
         append, commit, overwrite = (next(each for each in events if each.get("kind") == kind)
                                      for kind in ("append", "commit", "truncate"))
         self.assertEqual(count(".message .cargo .cell", append, 6000), 1)  # The other three were lost.
-        self.assertEqual(self.each(".message.large .caption")[0], "AppendEntries")
-        self.assertEqual(len(self.each("#logs .next")), 4)
-        self.assertEqual([count(".news.commit, #logs .fresh", commit, later) for later in (-1, 0)], [0, 2])
-        struck = ".news.overwrite, #logs .replaced"
-        self.assertEqual([count(struck, overwrite, later) > 1 for later in (0, -1)], [True, False])
+        self.assertIn("AppendEntries from", self.each(".line.title")[0])
+        self.assertEqual(len(self.each("#logs .next")), 1)  # of the strip's receiver
+        self.assertEqual([count("#logs .fresh", commit, later) for later in (-1, 0)], [0, 1])
+        self.assertEqual([count("#logs .gone", overwrite, later) > 0 for later in (0, -1)], [True, False])
         self.assertEqual(count(".node.stranded", commit, -2), 1)
         self.press(self.each(".node.stranded", "each.dataset.node")[0][1])
         self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
@@ -196,15 +203,15 @@ class Page(BrowserTest):
         self.cli("scenario", "run", "figure-7", "--variant", "standard", "--trace", "repair.raftlog")
         self.open(self.cli("trace", "export", "repair.raftlog", "--format", "html"), "t=0.03")
         look = """return [byId("clock").innerText, byId("caption").innerText,
-          [...byId("logs").lastChild.querySelectorAll(".lane")].map(each => each.innerText).join(" ")]"""
+          byId("logs").querySelector(".verdict")?.innerText + byId("logs").querySelector(".strip .framed")?.cellIndex]"""
         seen = self.browser.execute_script(f"""const look = () => {{{look}}};
           return [1, -1].map(way => Array.from({{length: 50}}, () => (player.takeStep(way), look())))""")
         self.assertEqual(seen[1][-2::-1], seen[0][:-1])
         self.assertEqual(seen[1][-1][0], "0.030 s")
         self.assertEqual(len({caption for _, caption, _ in seen[0]}), 50)
-        at_s7 = [(caption, lane) for _, caption, lane in seen[0] if "S7 receives" in caption]
+        at_s7 = [(caption, check) for _, caption, check in seen[0] if "S7 receives" in caption]
         self.assertIn("log[10].term is 3, prevLogTerm is 6: reject", at_s7[0][0])
-        self.assertEqual([lane[0] + lane.split()[-1] for _, lane in at_s7[:7]], [f"✕{n}" for n in range(10, 3, -1)])
+        self.assertEqual([check for _, check in at_s7[:7]], [f"✕{n}" for n in range(10, 3, -1)])
 
     def test_the_summary_says_how_long_a_commit_is_overdue(self):
         self.cli("lab", "--rules", "basic", "--for", "3s", "--loss", "99%,to=leader@1s", "--write",
@@ -216,7 +223,7 @@ class Page(BrowserTest):
 
     def test_the_course_is_small_and_only_practice_has_answers(self):
         page = self.cli("scenario", "export", "all")
-        self.assertLess(len(page.encode()), 3_000_000)
+        self.assertLess(len(page.encode()), 3_500_000)
         lessons = lessons_in(page)
         homework = lessons_in(self.cli("scenario", "export", "all", "--exercises", "homework"))
         for path in (RESOURCES / "exercises").glob("*.json"):

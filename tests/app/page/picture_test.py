@@ -1,11 +1,23 @@
 # SPDX-License-Identifier: MIT
 """Checks by geometry that the page's picture can be read. usage: picture_test.py RAFTARIUM_CLI"""
+import shutil
 import unittest
 
-from browser import TRIES_EVERY_SEED, CourseTest
+from browser import CLI, TRIES_EVERY_SEED, CourseTest
 
+# The texts of the picture and the logs, except for names, roles, terms and cells.
+LABELS = """const labelsShown = () => [...document.querySelectorAll(
+  "#stage p:not(#client), .request, .distance text, .message .caption, #logs .line:not(.checks), #logs .checks > b")]
+  .map(each => each.textContent).filter(text => /\\p{L}/u.test(text));
+"""
+# The labels at each caption, and at some steps behind it.
+TOLD = LABELS + """return player.captions.flatMap((_, step) => {
+  player.seekStep(step);
+  player.pause();
+  return [labelsShown(), ...Array.from({length: 12}, () => (player.takeStep(1), labelsShown()))];
+})"""
 # Shows each caption of each lesson, and compares what the browser has really drawn.
-MEASURE = """const [language, done] = arguments;
+MEASURE = LABELS + """const [language, done] = arguments;
 const boxOf = element => {
   const {left, right, top, bottom, height} = element.getBoundingClientRect();
   const rim = element.matches("text") ? height * 0.22 : 0.6; // A line of text is higher than its letters.
@@ -19,8 +31,8 @@ const reaches = (disc, {left, right, top, bottom}) => {
 };
 const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom &&
   reaches(a, b) && reaches(b, a);
-const PARTS = `.back, .crown, .label > text, :is(.label, .overwrite) :is(.cell, .stretch) > rect:first-child,
-  .news > text, .message .caption, #stage p, #elections`;
+const PARTS = `.back, .crown, .label > text, .label :is(.cell, .stretch) > rect:first-child,
+  .center text, .distance text, .message .caption, #stage p, #elections`;
 // Whether a label, with a margin of so many pixels, reaches into what is painted for a side.
 function meetsSide(label, side, margin) {
   const {x, y, width, height} = label.getBoundingClientRect();
@@ -34,21 +46,23 @@ function meetsSide(label, side, margin) {
 let sideLabels = 0;
 function misplacedLabels() {
   const sides = [...stage.querySelectorAll(".side")];
-  return [...stage.querySelectorAll(".standing:not(.center, .distance)")].filter((label, own) =>
-      label.style.visibility !== "hidden" &&
-    ++sideLabels && sides.some((side, i) => meetsSide(label, side, i === own ? 4 : -2) !== (i === own)))
+  return [...stage.querySelectorAll(".standing")].filter(label => {
+    const own = picture.view.scene.partition.sides.findIndex(side => side.label === label.textContent);
+    return label.style.visibility !== "hidden" && !picture.layout.ring.boxes && ++sideLabels &&
+      sides.some((side, i) => meetsSide(label, side, i === own ? 4 : -2) !== (i === own));
+  })
     .map(label => `${label.textContent} does not touch its side alone`);
 }
 function problemsOfPicture() {
   const edges = stage.getBoundingClientRect();
   const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
     .map(boxOf).filter(box => box.right > box.left);
-  const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""}),
-    .center[data-node]`)]
+  const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""})`)]
     .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);
-  return [...lost.map(each => `${each.textContent} has no room`), ...misplacedLabels(),
+  const named = labelsShown();
+  return [...named.length > 6 ? [`too many labels: ${named}`] : [], ...lost.map(each => `${each.textContent} has no room`), ...misplacedLabels(),
     ...tiny || picture.layout.ring.hasOnlyNames ? ["tiny"] : [],
     ...parts.filter(box => box.left < edges.left || box.right > edges.right || box.top < edges.top ||
       box.bottom > edges.bottom || box.element.scrollWidth > box.element.offsetWidth)
@@ -78,26 +92,25 @@ let captions = 0;
 class Pictures(CourseTest):
     def test_a_still_shows_what_its_lesson_is_about(self):
         self.open(self.course, "lesson=02-split-vote&step=3")
-        self.assertEqual(self.each(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
-        self.assertEqual(self.each(".denial"), ["denied S2", "denied S1"])
+        for note, rival in zip(self.each("p.note"), ("S2", "S1"), strict=True):
+            self.assertRegex(note, f"^1 vote.*; a majority is 3\ndenied {rival}")
         self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
         self.assertEqual(self.each("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
         self.follow("lesson=07-figure-7&step=2")
         self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
-        self.assertEqual(self.each("[data-node=S5] .denial"), ["denied S1", "(S1's log is behind)"])
+        self.assertEqual(self.each("p.note")[-1].splitlines()[-2:], ["denied S1", "(S1's log is behind)"])
 
         self.follow("lesson=09-figure-8&variant=old-terms-count&step=6")
         self.assertIn("at index 2: Leader Completeness", self.find("#violation").text)
-        self.assertEqual(self.each(".cell:has(.violated)"), ["2", "3", "3", "3", "3"])
+        self.assertEqual(self.each("#logs .violated"), ["2", "3", "3", "3", "3"])
 
         self.follow("lesson=25-membership-joint&step=3")
-        self.assertEqual(self.find("#joint").text.splitlines()[1:],
-                         ["Old (S1, S2, S3): has 1, needs 2", "New (S1, S2, S3, S4, S5): has 3, needs 3"])
-        self.assertEqual(self.each("[data-node=S4] .title")[-1], "Cold,new")
+        self.assertRegex(self.find("#joint").text, r"Old \(S1, S2, S3\): 1 cop.* is 2\nNew .*: 3 copies; a majority is 3")
+        self.assertIn("old,new", self.each("#logs [data-node=S4]", "each.dataset.command")[-1])
 
         self.follow("lesson=26-snapshots&step=3")
-        self.assertEqual(self.each(".stretch.snapshot"), ["snapshot 1–25"] * 2)
-        self.assertEqual(self.each(".remark"), ["receiving snapshot"])
+        self.assertEqual(self.each("#logs .snapshot"), ["≤ 25"] * 2)
+        self.assertEqual(self.each("p.note"), ["receiving snapshot"])
 
         self.resize(390, 664)
         self.follow("lesson=24-stale-read&step=4")
@@ -117,10 +130,55 @@ class Pictures(CourseTest):
         self.assertEqual(self.each(".center"), ["east", "west"])  # The verdicts would answer the question.
         self.follow("lesson=32-data-centers&step=10")
         self.assertEqual(len(self.each(".center.right")), 3)
-        self.assertEqual(sorted(self.each(".distance")), ["20 ms", "50 ms", "50 ms"])
+        self.assertEqual(sorted(self.each(".distance text")), ["20 ms", "50 ms", "50 ms"])
         self.tap('.center[data-node="west"]')
         self.choose("Kill west")
-        self.wait(lambda: len(self.each(".center.wrong")) == 2)
+        self.wait(lambda: [len(self.each(f".center.{look}")) for look in ("wrong", "fatal")] == [1, 1])
+
+    def test_each_node_lies_in_the_box_of_its_data_center(self):
+        for count, size in (2, 1), (3, 3), (4, 2), (5, 5):
+            centers = [f"--data-center=dc{i}=" + "+".join(f"S{i * size + k + 1}" for k in range(size))
+                       for i in range(count)]
+            self.cli("lab", "--for", "1s", "--nodes", str(count * size), *centers, "--isolate", "dc0@500ms",
+                     "--trace", f"{count}.raftlog")
+            page = self.cli("trace", "export", f"{count}.raftlog", "--format", "html")
+            for screen in (1366, 700), (390, 664):
+                with self.subTest(count=count, screen=screen):
+                    self.resize(*screen)
+                    self.open(page, "t=0.9")
+                    places = self.places()
+                    boxes = self.each(".center rect", "each.getBoundingClientRect().toJSON()")
+                    inside = [[name for name, at in places.items() if box["left"] < at.real < box["right"]
+                               and box["top"] < at.imag < box["bottom"]] for box in boxes]
+                    self.assertEqual(inside, [each.split("=")[2].split("+") for each in centers])
+                    self.assertEqual(len(self.each(".distance")), count * (count - 1) // 2)
+                    self.assertEqual(len(self.each(".pair.cut")), count - 1)
+                    self.assertGreater(self.each(".back", "each.getBoundingClientRect().width")[0], 14)
+
+    def test_a_page_without_the_engine_has_the_same_labels(self):
+        (self.folder / "bare/bin").mkdir(parents=True)
+        bare = shutil.copy(CLI, self.folder / "bare/bin")
+        for lesson in "figure-7", "figure-8", "split-vote", "data-centers":
+            told = []
+            for program in CLI, bare:
+                self.open(self.cli("scenario", "export", lesson, program=program))
+                told.append(self.browser.execute_script(TOLD))
+            self.assertEqual(*told)
+            self.assertGreater(len({tuple(each) for each in told[0]}), 5)
+
+    def test_pausing_changes_nothing(self):
+        self.open(self.course, "nodes=5&rules=basic&seed=1")
+        for speed in 0.04, 0.5:
+            self.play_until(lambda: self.with_role("leader"))
+            playing, paused = self.browser.execute_async_script("""const [rate, done] = arguments;
+              const look = () => ["cluster", "motion", "node-notes", "logs"].map(id => byId(id).innerHTML);
+              speed.value = rate;
+              COMMANDS.append(player, {});
+              player.togglePlay();
+              const watch = () => motion.querySelector(".message")
+                ? done([look(), (player.pause(), look())]) : requestAnimationFrame(watch);
+              requestAnimationFrame(watch)""", speed)
+            self.assertEqual(playing, paused)
 
     def test_the_cluster_has_about_half_of_a_phones_width(self):
         self.open(self.course)

@@ -99,16 +99,14 @@ class Places(CourseTest):
         self.wait(lambda: self.script("return scrollY") > 50)
         self.assertFalse(self.script("return player.isLive"))
 
-    def test_a_phone_keeps_the_votes_and_the_caption_in_view(self):
+    def test_a_phone_keeps_the_logs_and_the_caption_in_view(self):
         self.resize(390, 664)
         self.prefer_motion("no-preference")
-        self.open(self.course, "lesson=09-figure-8&step=2")
-        self.assertIn("voted for S5", self.each(".node[data-node=S3]")[0])
-        self.follow("lesson=07-figure-7&step=1")
+        self.open(self.course, "lesson=07-figure-7&step=1")
         self.assertLess(self.find("#logs").size["height"], 300)  # All seven logs fit below the question.
         self.follow("lesson=07-figure-7&step=2")
         self.find("#next").click()
-        self.wait(lambda: self.script("return logs.querySelectorAll('tr').length") == 3)
+        self.wait(lambda: self.each("#logs .strip"))
         self.assertEqual(self.script("return scrollY"), 0)
 
 

@@ -8,7 +8,7 @@ from urllib.parse import quote_plus
 from browser import CourseTest
 from selenium.webdriver.support.ui import Select
 
-LOGS = """return [...document.querySelectorAll("#logs tr")].slice(1).map(row =>
+LOGS = """return [...document.querySelectorAll("#logs tbody tr")].map(row =>
   [...row.querySelectorAll(".entry")].map(cell => cell.firstChild.textContent).join(" ") || "-").join(" / ")"""
 IS_CAPTION_IN_VIEW = """const [caption, buttons] = ["caption", "turn"].map(id =>
   document.getElementById(id).getBoundingClientRect());
@@ -89,7 +89,7 @@ class Positions(CourseTest):
         self.press("q")
         self.assertIn("Mistakes: the consistency check", self.find("#notice").text)
 
-    def test_on_a_phone_a_question_shows_the_two_logs_and_gives_no_verdict_yet(self):
+    def test_on_a_phone_a_question_shows_the_logs_and_gives_no_verdict_yet(self):
         self.resize(390, 664)
         figure_7 = "1 1 1 4 4 5 5 6 6 6 leader / 1 1 1 4 4 5 5 6 6 / 1 1 1 4 / 1 1 1 4 4 4 4 / 1 1 1 2 2 / 1 / 1 1"
         self.open(self.course, f"logs={quote_plus(figure_7)}&show=repair&step=1")
@@ -99,8 +99,8 @@ class Positions(CourseTest):
             while self.find("#next").is_displayed():
                 self.find("#next").click()
             situation = self.find("#caption .text").text
-            names = self.each("#logs th[scope=row]")
-            self.assertEqual(names, sorted(re.findall(r"S\d", situation)))
+            self.assertEqual(len(self.each("#logs th[scope=row]")), 7)
+            self.assertIn(self.each("#logs .chosen th")[0], re.findall(r"S\d", situation))
             self.assertGreaterEqual(self.each("#logs th[scope=row]", "each.getBoundingClientRect().y")[0], 0)
             if situation.startswith("AppendEntries"):
                 self.assertEqual(self.each("#logs .verdict"), ["?"])
