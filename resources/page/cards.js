@@ -6,7 +6,8 @@
 "use strict";
 
 /**
- * @typedef {Pick<Scene, "notices" | "partition" | "centers" | "requests"> & {isByHand: boolean, hasRows: boolean}} Cards
+ * @typedef {Pick<Scene, "notices" | "partition" | "centers" | "requests"> &
+ *     {isByHand: boolean, hasRows: boolean}} Cards
  * @typedef {{share: number, side?: Side}} CardForm One way to show a card, at most so wide a share of the stage. The
  *     last form of a card is that for the band.
  * @typedef {{element: HTMLElement, forms: CardForm[], room?: Box, isInBand?: boolean, hasTriedBand?: boolean}} Card
@@ -24,8 +25,9 @@ function makeCards({notices, partition, requests, isByHand}) {
     return {element: Object.assign(byId(id), {textContent: text}), forms: !text ? [] : id === "joint" ? whole : shares};
   });
   // In the band, the label of a side would name the wrong nodes, so it is left out instead.
-  const standings = partition.sides.filter(side => side.label).map(side => ({hasTriedBand: true,
-    element: html("p", `standing ${side.look}`, side.label), forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
+  const standings = partition.sides.filter(side => side.label).map(side => ({
+    element: html("p", `standing ${side.look}`, side.label), hasTriedBand: true,
+    forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
   byId("standings").replaceChildren(...standings.map(card => card.element));
   byId("client").replaceChildren(...requests.slice().sort((a, b) => a.askedAt - b.askedAt).map(request => {
     const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));

@@ -64,7 +64,8 @@ function rowsIn(count, box, {type, hasOnlyNames}) {
   return Array.from({length: count}, (_, i) => {
     const [width, height] = [(box.width - 6) / (i + 1), (box.height - title - 3) / Math.ceil(count / (i + 1))];
     const hasRoom = width >= (hasOnlyNames ? 30 : 88) * type;
-    return {columns: i + 1, title, width, height, radius: hasRoom ? Math.min(width / 2.9, (height - 18 * type) / 2.9) : 0};
+    return {columns: i + 1, title, width, height,
+      radius: hasRoom ? Math.min(width / 2.9, (height - 18 * type) / 2.9) : 0};
   }).reduce((best, each) => each.radius > best.radius ? each : best);
 }
 
@@ -84,7 +85,8 @@ function arrangeInBoxes(members, count, stage) {
   /** @type {Sizes} */
   let sizes = {radius: 0, type: scale, cells: 0};
   let size = {width: area.width / (members.length + 1), height: area.height / (members.length + 1)};
-  const tallest = members.length > 2 ? area.height / 2 : area.height; // The lines between taller boxes crowd each other.
+  // The lines between taller boxes would crowd each other.
+  const tallest = members.length > 2 ? area.height / 2 : area.height;
   for (const words of [{type: scale}, {type: 0.8 * scale}, {type: 0.8, hasOnlyNames: true}]) {
     if (sizes.radius >= 15 * sizes.type) break; // A smaller disc would be lost above its own words.
     sizes = {...words, radius: 0, cells: 0};
@@ -139,7 +141,8 @@ function drawCenters({all, pairs}, ring) {
     d: `M${[0, 1].map(lineBetween(boxes[one], boxes[other])).map(({x, y}) => `${x} ${y}`).join("L")}`}));
   const delays = roomsOfCenters(pairs, ring).map((room, i) => svg("g", {class: `distance ${pairs[i].look}`},
     svg("title", {}, pairs[i].about), svg("rect", {...room, rx: 4}),
-    svg("text", {"x": room.x + room.width / 2, "y": room.y + room.height / 2, "font-size": 12.5 * type}, pairs[i].delay)));
+    svg("text", {"x": room.x + room.width / 2, "y": room.y + room.height / 2, "font-size": 12.5 * type},
+      pairs[i].delay)));
   const frames = all.map(({name, title, verdict, look}, i) => {
     const {x, y, width} = boxes[i];
     const isWide = width >= WIDTH_OF_WHOLE_TITLE * type;

@@ -39,8 +39,8 @@ function logRow(view, node, columns) {
   row.classList.toggle("chosen", view.selected.node ? view.selected.node === node.name
     : strip ? strip.to === node.name : view.highlight.includes(node.name));
   const colSpan = countWhile(columns, index => index < first);
-  if (colSpan > 0)
-    row.append(Object.assign(html("td", "", html("div", "snapshot", `≤ ${first - 1}`)), {colSpan, title: labels.snapshot}));
+  const snapshot = html("div", "snapshot", colSpan > 2 ? `${film.style.snapshotWord} ` : "", `≤ ${first - 1}`);
+  if (colSpan > 0) row.append(Object.assign(html("td", "", snapshot), {colSpan, title: labels.snapshot}));
   const {overwritten, overwriteStrength, isJustCommitted} = newsAt(view, node);
   const [, next, match] = marks.find(([follower]) => follower === place) || [];
   for (const index of columns.slice(colSpan)) {

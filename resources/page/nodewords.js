@@ -196,7 +196,8 @@ function drawNews(view, node, {pieces}) {
         drawCell({...gone, isCommitted: false, isStruck: true}, {x: 0, y: 0}, view.shows("terms")));
       return [[svg("g", {}, corner), overwriteStrength]];
     }
-    return !cell || !isJustCommitted(cell.index) ? [] : [[svg("g", {}, svg("rect", {class: "fresh",
-      x: x - width * PITCH / 2, y: LOG_MIDDLE - PITCH / 2, width: width * PITCH, height: PITCH, rx: 4})), commitStrength]];
+    if (!cell || !isJustCommitted(cell.index)) return [];
+    const frame = {x: x - width * PITCH / 2, y: LOG_MIDDLE - PITCH / 2, width: width * PITCH, height: PITCH, rx: 4};
+    return [[svg("g", {}, svg("rect", {class: "fresh", ...frame})), commitStrength]];
   });
 }

@@ -38,10 +38,11 @@ function along(a, b, share, lane = 7) {
  * @param {Place[]} points
  */
 function drawSides({partition: {places, sides}, centers}, points) {
-  return svg("g", {"stroke-width": 2.6 * points[0].radius}, ...sides.map(({look, nodes}) => {
+  const isBoxed = centers.all.length > 0;
+  return svg("g", {"stroke-width": (isBoxed ? 2.9 : 2.6) * points[0].radius}, ...sides.map(({look, nodes}) => {
     const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
-    return svg("path", {class: `side ${look}`,
-      d: `M${corners.map(({x, y}) => `${x} ${y}`).join(centers.all.length > 0 ? "h0M" : "L")}h0Z`});
+    return svg("path", {class: `side ${look}${isBoxed ? " boxed" : ""}`,
+      d: `M${corners.map(({x, y}) => `${x} ${y}`).join(isBoxed ? "h0M" : "L")}h0Z`});
   }));
 }
 
@@ -62,14 +63,16 @@ function drawLinks({film, frame, selected, scene: {partition: {sides}, centers}}
       const pair = centers.pairs.find(({one, other}) => one !== other &&
         [one, other].every(box => box === boxes[from] || box === boxes[to]));
       const areApart = sides.length > 0 && !sides.some(({nodes}) => nodes.includes(from) && nodes.includes(to));
-      const isCut = cuts.has(`${from} ${to}`) && (pair ? !pair.isEven && !areApart : !areApart || boxes[from] >= 0 && isFew);
+      const isCut = cuts.has(`${from} ${to}`) &&
+        (pair ? !pair.isEven && !areApart : !areApart || boxes[from] >= 0 && isFew);
       if (from === to || (!isCut && (areApart || !isFew))) continue;
       const [a, b, node, other] = [places[from], places[to], film.nodes[from].name, film.nodes[to].name];
       /** @type {(share: number, lane: number) => string} */
       const upTo = (share, lane) => `M${along(a, b, 0, lane).point}L${along(a, b, share, lane).point}`;
       if (from < to && !pair && !(isCut && cuts.has(`${to} ${from}`)))
         links.append(svg("path", {class: "link", d: upTo(1, 0)}));
-      if (selected.node === node && selected.to === other) links.append(svg("path", {class: "link chosen", d: upTo(1, 0)}));
+      if (selected.node === node && selected.to === other)
+        links.append(svg("path", {class: "link chosen", d: upTo(1, 0)}));
       if (isCut) {
         links.append(svg("path", {class: "link cut", d: upTo(0.5, 7)}),
           svg("path", {class: "scissors", d: "M0-8v16M-10-4l7 4-7 4", transform: along(a, b, 0.5).transform}));
@@ -207,12 +210,12 @@ class Picture {
   /** @param {View} view */
   drawStill(view) {
     const {film: {nodes, cuts, texts}, frame, shows, scene} = view;
-    const {notices, partition, centers, requests, notes} = scene;
-    const order = nodes.map((_, i) => i < partition.places.length && centers.all.length === 0 ? partition.places[i] : i);
-    // On a phone, scrolling hides the logs. The nodes have room for their rows from the start, so that they do not move.
+    const {notices, partition, partition: {places}, centers, requests, notes} = scene;
+    const order = nodes.map((_, i) => centers.all.length > 0 || i >= places.length ? i : places[i]);
+    // On a phone, scrolling hides the logs. The rows have their room from the start, so that the nodes do not move.
     const isAskedFor = !shows("everything");
     const cards = {notices, partition, centers, requests, isByHand: !byId("elections").hidden,
-      hasRows: isAskedFor || isPhone()};
+      hasRows: isAskedFor || isPhone() || !this.areLogsInView};
     const laidOut = JSON.stringify([this.stage, order, cards, labels.byHand]);
     if (laidOut !== this.laidOut || !this.layout) this.layout = placeCards(cards, order, this.stage);
     this.laidOut = laidOut;

@@ -77,8 +77,9 @@ function recordedScene(view) {
   const caption = film.captions.slice(countWhile(film.captions, row => row[0] < frame))
     .find(row => row[0] === frame && film.texts[row[1]] === highlight.join());
   const own = step && step[0] === frame ? step.slice(4) : caption ? caption.slice(2) : [];
+  const parts = rowAt(film.usual, frame).map((usual, i) => own[i] >= 0 ? own[i] : usual);
   /** @type {Scene} */
-  const scene = {...cards, ...read(FOCUS_PARTS, rowAt(film.usual, frame).map((part, i) => own[i] >= 0 ? own[i] : part))};
+  const scene = {...cards, ...read(FOCUS_PARTS, parts)};
   // The film has the scenes of slow motion. At speed, only what lasts can be read.
   const isStuck = rowAt(film.summary, frame)[4] === 1;
   return isSlow ? scene : {...scene, names: [], ...NO_LOG_LABELS,

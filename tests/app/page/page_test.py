@@ -203,7 +203,7 @@ class Page(BrowserTest):
         self.cli("scenario", "run", "figure-7", "--variant", "standard", "--trace", "repair.raftlog")
         self.open(self.cli("trace", "export", "repair.raftlog", "--format", "html"), "t=0.03")
         look = """return [byId("clock").innerText, byId("caption").innerText,
-          byId("logs").querySelector(".verdict")?.innerText + byId("logs").querySelector(".strip .framed")?.cellIndex]"""
+          logs.querySelector(".verdict")?.innerText + logs.querySelector(".strip .framed")?.cellIndex]"""
         seen = self.browser.execute_script(f"""const look = () => {{{look}}};
           return [1, -1].map(way => Array.from({{length: 50}}, () => (player.takeStep(way), look())))""")
         self.assertEqual(seen[1][-2::-1], seen[0][:-1])
