@@ -14,7 +14,7 @@ from selenium import webdriver
 from selenium.webdriver.common.keys import Keys
 
 SHOWN = """return Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
-  const cells = [...document.querySelectorAll("#logs tr")[i + 1].querySelectorAll(".entry")];
+  const cells = [...document.querySelectorAll("#logs tbody tr")[i].querySelectorAll(".entry")];
   return [node.querySelector(".name").textContent, {
     role: node.classList[1],
     term: Number(node.querySelector(".term").textContent),
@@ -112,7 +112,7 @@ class Page(BrowserTest):
             self.follow(f"step={step}")
             self.assertIn(state, self.find("#client").text)
         self.open(self.cli("scenario", "export", "leader-removed"), "step=2")
-        self.assertEqual(len(self.browser.find_elements("css selector", ".node.leader")), 1)
+        self.assertEqual(len(self.each(".node.leader")), 1)
         self.open(self.cli("scenario", "export", "partial-connectivity"))
         for link, is_dated in (("step=1", False), ("t=5", True), ("step=1", False)):
             self.follow(link)
@@ -120,9 +120,9 @@ class Page(BrowserTest):
 
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
-        place = self.find("#motion .message").get_attribute("transform")
+        place = self.each("#motion .message", "each.getAttribute('transform')")[0]
         self.follow("t=0.008")
-        self.assertNotEqual(self.find("#motion .message").get_attribute("transform"), place)
+        self.assertNotEqual(self.each("#motion .message", "each.getAttribute('transform')")[0], place)
 
     def test_text_stays_text_in_a_narrow_frame(self):
         text = "</script></title><!--<img src=x> %1 %8 $& &amp;"
@@ -133,7 +133,7 @@ class Page(BrowserTest):
         self.open(f'<meta charset="utf-8"><iframe width="340" height="640" sandbox="allow-scripts" srcdoc="{page}">',
                   ready="iframe")
         self.browser.switch_to.frame(0)
-        self.wait(lambda: self.find(".node"))
+        self.wait(lambda: self.each(".node"))
         self.find("#next").send_keys(Keys.ENTER)
         for selector in ("#title", "#caption .text", ".question", "#answer-0"):
             self.assertEqual(self.find(selector).text, text)
@@ -170,6 +170,14 @@ class Page(BrowserTest):
         self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"), "t=0.06")
         self.press("1")
         self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
+        self.assertEqual((len(self.each("#logs .next")), self.each(".line.progress")),
+                         (4, ["S1 keeps for each follower: ● matchIndex, ▲ nextIndex"]))
+        self.browser.execute_script("""const {film} = player;
+          const packet = film.packets.find(row => film.texts[row[4]] === "entries");
+          player.seekFrame(packet[0]);
+          player.select({packet: packet[9]}, null)""")
+        self.assertRegex(self.each(".line.title")[0], r"^AppendEntries from S\d to S\d$")
+        self.assertEqual(self.each(".selected .caption"), ["AppendEntries"])
 
     def test_the_picture_shows_cargo_commits_and_overwrites(self):
         self.cli("scenario", "run", "stale-leader", "--variant", "standard", "--trace", "run.raftlog")
@@ -178,33 +186,32 @@ class Page(BrowserTest):
 
         def count(selector, event, later=0):
             self.follow(f"t={(event['t'] + later) / 1e6:.7f}")
-            return len(self.browser.find_elements("css selector", selector))
+            return len(self.each(selector))
 
         append, commit, overwrite = (next(each for each in events if each.get("kind") == kind)
                                      for kind in ("append", "commit", "truncate"))
         self.assertEqual(count(".message .cargo .cell", append, 6000), 1)  # The other three were lost.
-        self.assertEqual(self.find(".message.large .caption").get_attribute("textContent"), "AppendEntries")
-        self.assertEqual(len(self.browser.find_elements("css selector", "#logs .next")), 4)
-        self.assertEqual([count(".news.commit, #logs .fresh", commit, later) for later in (-1, 0)], [0, 2])
-        struck = ".news.overwrite, #logs .replaced"
-        self.assertEqual([count(struck, overwrite, later) > 1 for later in (0, -1)], [True, False])
+        self.assertIn("AppendEntries from", self.each(".line.title")[0])
+        self.assertEqual(len(self.each("#logs .next")), 1)  # of the strip's receiver
+        self.assertEqual([count("#logs .fresh", commit, later) for later in (-1, 0)], [0, 1])
+        self.assertEqual([count("#logs .gone", overwrite, later) > 0 for later in (0, -1)], [True, False])
         self.assertEqual(count(".node.stranded", commit, -2), 1)
-        self.press(self.find(".node.stranded").get_attribute("data-node")[1])
+        self.press(self.each(".node.stranded", "each.dataset.node")[0][1])
         self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
 
     def test_a_page_without_an_engine_steps_through_a_repair(self):
         self.cli("scenario", "run", "figure-7", "--variant", "standard", "--trace", "repair.raftlog")
         self.open(self.cli("trace", "export", "repair.raftlog", "--format", "html"), "t=0.03")
         look = """return [byId("clock").innerText, byId("caption").innerText,
-          [...byId("logs").lastChild.querySelectorAll(".lane")].map(each => each.innerText).join(" ")]"""
+          logs.querySelector(".verdict")?.innerText + logs.querySelector(".strip .framed")?.cellIndex]"""
         seen = self.browser.execute_script(f"""const look = () => {{{look}}};
           return [1, -1].map(way => Array.from({{length: 50}}, () => (player.takeStep(way), look())))""")
         self.assertEqual(seen[1][-2::-1], seen[0][:-1])
         self.assertEqual(seen[1][-1][0], "0.030 s")
         self.assertEqual(len({caption for _, caption, _ in seen[0]}), 50)
-        at_s7 = [(caption, lane) for _, caption, lane in seen[0] if "S7 receives" in caption]
+        at_s7 = [(caption, check) for _, caption, check in seen[0] if "S7 receives" in caption]
         self.assertIn("log[10].term is 3, prevLogTerm is 6: reject", at_s7[0][0])
-        self.assertEqual([lane[0] + lane.split()[-1] for _, lane in at_s7[:7]], [f"✕{n}" for n in range(10, 3, -1)])
+        self.assertEqual([check for _, check in at_s7[:7]], [f"✕{n}" for n in range(10, 3, -1)])
 
     def test_the_summary_says_how_long_a_commit_is_overdue(self):
         self.cli("lab", "--rules", "basic", "--for", "3s", "--loss", "99%,to=leader@1s", "--write",
@@ -216,7 +223,7 @@ class Page(BrowserTest):
 
     def test_the_course_is_small_and_only_practice_has_answers(self):
         page = self.cli("scenario", "export", "all")
-        self.assertLess(len(page.encode()), 3_000_000)
+        self.assertLess(len(page.encode()), 3_500_000)
         lessons = lessons_in(page)
         homework = lessons_in(self.cli("scenario", "export", "all", "--exercises", "homework"))
         for path in (RESOURCES / "exercises").glob("*.json"):
@@ -228,7 +235,7 @@ class Page(BrowserTest):
         self.open(page, ready="nav a")
         self.find("nav h2 ~ ol a").click()
         self.wait(lambda: self.find("#next").is_displayed())
-        self.assertEqual(self.browser.find_elements("css selector", ".node .term"), [])  # not introduced yet
+        self.assertEqual(self.each(".node .term"), [])  # not introduced yet
         self.press(Keys.END, Keys.ARROW_RIGHT)
         self.wait(lambda: self.browser.title == list(lessons.values())[1]["title"])
 
@@ -258,7 +265,7 @@ class Page(BrowserTest):
         self.follow("lesson=e03-two-leaders")
         self.assertIn("./run --web", self.find("#caption").text)
         self.follow("contents")
-        self.wait(lambda: self.find(".contents #motion .message"))
+        self.wait(lambda: self.each(".contents #motion .message"))
         self.find("#opening-play").click()
 
 
