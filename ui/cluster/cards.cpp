@@ -144,10 +144,10 @@ void Cards::addClient(const Picture& picture)
     const auto formWith = [&](std::size_t rows) {
         return Form{sizeOfCard(picture, rows), Nearness::Anywhere, rows};
     };
-    const auto lost = std::ranges::count(picture.requests, true, &RequestShape::showsLoss);
-    Card card{.owner = Owner::Client,
-              .forms = {},
-              .inBand = formWith(std::max<std::size_t>(1, static_cast<std::size_t>(lost)))};
+    const auto doubtful = std::ranges::count_if(
+        picture.requests, [](const RequestShape& each) { return each.showsLoss || each.mayBeStale; });
+    Card card{
+        .owner = Owner::Client, .forms = {}, .inBand = formWith(doubtful > 0 ? picture.requests.size() : 1)};
     card.forms = {formWith(scene::maxRequestsShown), formWith(picture.requests.size()), *card.inBand};
     m_cards.push_back(std::move(card));
 }

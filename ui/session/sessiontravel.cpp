@@ -27,6 +27,7 @@ constexpr int busyFrameMs = 33;
 constexpr qint64 foldNs = 14'000'000;
 constexpr qint64 liveFoldNs = 100'000'000; // a Lab waits for the picture, but other clusters would run away from it
 constexpr std::uint64_t portion = 512;
+constexpr std::uint64_t mostOfLab = 100'000; // events in one frame, however fast the computer is: half of the Lab's lead
 constexpr std::uint64_t atOnce = 4'096; // so many are not worth a second frame
 
 } // namespace
@@ -299,7 +300,8 @@ bool Session::moveNearer(Time time)
     if (goal > m_history->current().n + atOnce && m_foldedTo > m_history->current().n)
         m_history->stateAfter(std::min(goal, m_foldedTo)); // it was here before: keyframes are near
     bool isThere = goal <= m_history->current().n + atOnce;
-    while (!isThere && timer.nsecsElapsed() < budget) {
+    const std::uint64_t farthest = isLab() ? m_history->current().n + mostOfLab : goal;
+    while (!isThere && timer.nsecsElapsed() < budget && m_history->current().n < farthest) {
         const std::uint64_t before = m_history->current().n;
         m_history->walkTo(before + portion);
         m_history->indexUpTo(before + portion);

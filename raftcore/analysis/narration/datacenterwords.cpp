@@ -139,7 +139,7 @@ Text aboutFrame(const DataCenterLabel& label)
 {
     if (label.name.isEmpty())
         return Narrator::tr("These nodes are in no data center, so all their links have the usual delay.");
-    const Text nodes = Narrator::tr("The data center %1 has %2.").arg(label.title, text::nodes(label.nodes));
+    Text nodes = Narrator::tr("The data center %1 has %2.").arg(label.title, text::nodes(label.nodes));
     using enum DataCenterLabel::Tone;
     if (label.tone != Safe && label.tone != Fatal)
         return nodes;

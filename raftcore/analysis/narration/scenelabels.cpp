@@ -7,6 +7,7 @@
 
 namespace ui::scene {
 
+using raft::trace::ClientRequestView;
 using raft::trace::ClusterState;
 using raft::trace::NodeState;
 
@@ -58,23 +59,39 @@ private:
         addNotice(Notice::Kind::RulesOff, m_viewing.rulesOff, maxLabels);
         addNotice(Notice::Kind::Members, jointNotice(m_state, m_viewing.progress), maxLabels);
 
-        std::vector<const raft::trace::ClientRequestView*> requests;
-        if (m_viewing.client)
-            requests = requestsOf(m_state, freshSince(m_viewing));
-        std::vector<const raft::trace::ClientRequestView*> lesser;
-        for (const raft::trace::ClientRequestView* asked : requests) {
-            if (asked != requests.front() && !labelOf(*asked, m_state).showsLoss)
-                lesser.push_back(asked);
-            else if (take(maxCardLabels))
-                m_scene.requests.push_back(asked);
-        }
+        const std::vector<const ClientRequestView*> lesser = addRequests();
         addSides();
         addNotice(Notice::Kind::Neutral, m_viewing.remark, maxCardLabels);
-        for (const raft::trace::ClientRequestView* asked : lesser) {
-            const bool isNews = !asked->response || asked->changedAt > freshSince(m_viewing);
-            if ((isNews || isPlayedByMoves(m_state)) && take(maxCardLabels))
+        for (const ClientRequestView* asked : lesser) {
+            if (take(maxCardLabels))
                 m_scene.requests.push_back(asked);
         }
+    }
+
+    // The card has the most important request that waits or has a fresh reply, or else the newest one. A reply that
+    // is wrong, or may be, stays. Returns the other requests that are worth a row.
+    std::vector<const ClientRequestView*> addRequests()
+    {
+        std::vector<const ClientRequestView*> lesser;
+        if (!m_viewing.client)
+            return lesser;
+        const std::vector<const ClientRequestView*> requests = requestsOf(m_state, freshSince(m_viewing));
+        const auto isNews = [this](const ClientRequestView* asked) {
+            return !asked->response || asked->changedAt > freshSince(m_viewing) || isPlayedByMoves(m_state);
+        };
+        auto first = std::ranges::find_if(requests, isNews);
+        if (first == requests.end())
+            first = std::ranges::max_element(requests, {}, &ClientRequestView::answerEvent);
+        for (const ClientRequestView* asked : requests) {
+            const RequestLabel label = labelOf(*asked, m_state);
+            if (asked == *first || label.showsLoss || label.mayBeStale) {
+                if (take(maxCardLabels))
+                    m_scene.requests.push_back(asked);
+            } else if (isNews(asked)) {
+                lesser.push_back(asked);
+            }
+        }
+        return lesser;
     }
 
     void addSides()

@@ -117,13 +117,14 @@ class Pictures(CourseTest):
 
         self.resize(390, 664)
         self.follow("lesson=24-stale-read&step=4")
-        self.assertIn("waiting…", self.find("#client").text)
+        self.assertIn("1 (local)", self.find("#client").text)
         self.resize()
         self.follow("lesson=24-stale-read&step=4")
+        self.assertEqual(sorted(self.each(".request b")), ["1 (local)", "waiting…"])
         rows = self.each(".request", "each.getBoundingClientRect().toJSON()")
         starts = self.browser.execute_script("""return [...document.querySelectorAll(".arrow > :first-child")]
           .map(line => line.getPointAtLength(0).y + stage.getBoundingClientRect().top)""")
-        self.assertGreater(len(starts), 1)
+        self.assertEqual(len(starts), 2)
         for row, start in zip(rows, starts):
             self.assertAlmostEqual(start, row["y"] + row["height"] / 2, delta=3)
 

@@ -19,7 +19,8 @@ inline QStringList joined(const std::vector<Written>& texts)
     QRectF line;
     for (const Written& text : texts) {
         const double reach = text.ink.height();
-        const bool goesOn = std::abs(text.ink.bottom() - line.bottom()) < 3 && std::abs(text.ink.left() - line.right()) < reach;
+        const bool goesOn = std::abs(text.ink.bottom() - line.bottom()) < 3
+            && std::abs(text.ink.left() - line.right()) < reach;
         const bool isUnder = std::abs(text.ink.left() - line.left()) < 3 && text.ink.top() > line.top()
             && text.ink.top() - line.bottom() < 0.9 * reach;
         if (labels.isEmpty() || (!goesOn && !isUnder))
@@ -51,7 +52,8 @@ inline QStringList labelsOf(const ui::picture::Picture& picture, const ui::Theme
     std::erase_if(texts, [&](const Written& text) {
         const auto isNote = [&](const auto& node) { return node.noteRoom.contains(text.ink.center()); };
         return std::ranges::none_of(picture.nodes, isNote)
-            && std::ranges::any_of(plain, [&](const QRectF& room) { return room.contains(text.ink.center()); });
+            && std::ranges::any_of(plain,
+                                   [&](const QRectF& room) { return room.contains(text.ink.center()); });
     });
     QStringList labels = joined(texts);
     for (const ui::picture::RequestShape& request : picture.requests)
@@ -71,18 +73,22 @@ inline QStringList labelsOf(ui::LogsView& logs, const raft::trace::ClusterState&
     logs.viewport()->render(&recorder, {}, {}, {});
     std::vector<Written> texts = recorder.written();
     std::erase_if(texts, [&](const Written& text) {
-        bool isPlain = text.text.trimmed() == ui::logs::termWord().trimmed() || text.ink.bottom() < ui::logs::measuresOf(ui::Theme()).headerHeight;
+        bool isPlain = text.text.trimmed() == ui::logs::termWord().trimmed()
+            || text.ink.bottom() < ui::logs::measuresOf(ui::Theme()).headerHeight;
         for (int row = 0; row < logs.itemCount(); ++row) {
             const raft::trace::NodeState& node = state.nodes[static_cast<std::size_t>(row)];
             const bool hasBlock = node.snapshot || node.incoming || !node.log.baseIndex().isZero();
             isPlain = isPlain || text.text == QString(ui::text::of(node.id))
-                || (hasBlock && !text.clip.isNull() && logs.itemRect(row).contains(text.ink.center().toPoint()));
+                || (hasBlock && !text.clip.isNull()
+                    && logs.itemRect(row).contains(text.ink.center().toPoint()));
         }
         return isPlain;
     });
     QStringList labels;
     for (auto first = texts.begin(); first != texts.end();) { // Each of its lines is a label of its own.
-        const auto last = std::find_if(first, texts.end(), [&](const Written& text) { return std::abs(text.ink.bottom() - first->ink.bottom()) > 3; });
+        const auto last = std::find_if(first, texts.end(), [&](const Written& text) {
+            return std::abs(text.ink.bottom() - first->ink.bottom()) > 3;
+        });
         labels += joined({first, last});
         first = last;
     }

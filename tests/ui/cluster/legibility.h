@@ -180,7 +180,8 @@ inline QStringList problemsOf(const ui::picture::Picture& picture, const ui::The
         const auto isTiny = [](const auto& cell) {
             return !cell.showsTerm || cell.rect.height() < lowestCell;
         };
-        if (picture.nodes.size() <= 7 && picture.frames.empty() && (!picture.labelled || std::ranges::any_of(node.log, isTiny)))
+        if (picture.nodes.size() <= 7 && picture.frames.empty()
+            && (!picture.labelled || std::ranges::any_of(node.log, isTiny)))
             problems << "the terms in the logs cannot be read";
     }
     problems.removeDuplicates();

@@ -99,7 +99,8 @@ private Q_SLOTS:
                     look.scale = scale;
                     look.hasRows = false;
                     const Picture picture = build(clusterOf(nodes), look);
-                    QCOMPARE(problemsOf(picture, QStringLiteral("logs-%1-%2").arg(nodes).arg(size.width())), "");
+                    QCOMPARE(problemsOf(picture, QStringLiteral("logs-%1-%2").arg(nodes).arg(size.width())),
+                             "");
                     QVERIFY(picture.nodes[0].log.empty() && picture.radius >= 0.05 * size.height());
                 }
             }
@@ -128,12 +129,15 @@ private Q_SLOTS:
                     Look look = lookAt(size);
                     look.hasRows = (code & 8U) != 0;
                     const Picture picture = build(state, look);
-                    const QString name = QStringLiteral("centers-%1-%2-%3").arg(size.width()).arg(nodes).arg(code);
+                    const QString name =
+                        QStringLiteral("centers-%1-%2-%3").arg(size.width()).arg(nodes).arg(code);
                     problems += problemsOf(picture, name);
                     QCOMPARE(picture.pairs.size(), centers * (centers - 1) / 2);
                     for (const NodeShape& node : picture.nodes) {
                         const auto home = static_cast<std::size_t>(&node - picture.nodes.data()) % centers;
-                        QVERIFY2(picture.frames.at(home).box.contains(roomOfDisc(node.center, node.radius) | node.label), qPrintable(name));
+                        QVERIFY2(picture.frames.at(home).box.contains(roomOfDisc(node.center, node.radius)
+                                                                      | node.label),
+                                 qPrintable(name));
                     }
                     for (const PairShape& pair : picture.pairs) {
                         for (const FrameShape& frame : picture.frames)

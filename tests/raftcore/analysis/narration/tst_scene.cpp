@@ -136,11 +136,14 @@ private Q_SLOTS:
             const QString note = ui::scene::noteOf(voter, state, true);
             const QString name = ui::text::of(candidate.id);
             if (decided->granted && !decided->pre && !voter.leader && voter.role == Role::Follower) {
-                const bool isOver = !candidate.up || candidate.role != Role::Candidate || candidate.currentTerm != decided->term;
+                const bool isOver = !candidate.up || candidate.role != Role::Candidate
+                    || candidate.currentTerm != decided->term;
                 QCOMPARE(note.startsWith("voted for " + name), !isOver);
                 ++votes;
             }
-            const QString denial = note.contains("denied ") ? note.sliced(note.indexOf("denied ")).section(u'\n', 0, 1) : QString();
+            const QString denial = note.contains("denied ")
+                ? note.sliced(note.indexOf("denied ")).section(u'\n', 0, 1)
+                : QString();
             QVERIFY(!decided->granted || decided->term != candidate.currentTerm || decided->pre
                     || candidate.role != Role::Candidate || !denial.startsWith("denied " + name));
             if (decided->granted || decided->pre || candidate.role != Role::Candidate
@@ -181,14 +184,18 @@ private Q_SLOTS:
             for (const ui::scene::Scene* scene : {&usual, &chosen}) {
                 QStringList labels = labelsOfFocus(*scene);
                 seen.insert(labels.begin(), labels.end());
-                QVERIFY2(labels.size() + cardsOf(*scene).size() <= 6, qPrintable((labels + cardsOf(*scene)).join(u'|')));
+                QVERIFY2(labels.size() + cardsOf(*scene).size() <= 6,
+                         qPrintable((labels + cardsOf(*scene)).join(u'|')));
                 QCOMPARE(labels.removeDuplicates(), 0);
             }
         };
         for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
             watchRun(seed, check);
-        for (const char* part : {"AppendEntries from", "prevLogTerm matches", "a majority is", "keeps for", "lost: ", "voted for"})
-            QVERIFY2(std::ranges::any_of(seen, [&](const QString& label) { return label.contains(QString(part)); }), part);
+        for (const char* part : {"AppendEntries from", "prevLogTerm matches", "a majority is", "keeps for",
+                                 "lost: ", "voted for"})
+            QVERIFY2(std::ranges::any_of(seen,
+                                         [&](const QString& label) { return label.contains(QString(part)); }),
+                     part);
     }
 
     void eachRoundOfPreVotesBeginsWithoutAnswers()
@@ -248,9 +255,9 @@ private Q_SLOTS:
         first.progress[0].peer = NodeId("S2");
         first.progress[0].match = Index(1);
         first.progress[1].peer = NodeId("S4");
-        QCOMPARE(
-            QString(ui::scene::jointNotice(state, true)),
-            "Joint consensus on entry 1\nOld (S1, S2, S3): 2 copies; a majority is 2\nNew (S3, S4, S5): 0 copies; a majority is 2");
+        QCOMPARE(QString(ui::scene::jointNotice(state, true)),
+                 "Joint consensus on entry 1\nOld (S1, S2, S3): 2 copies; a majority is 2\nNew (S3, S4, S5): "
+                 "0 copies; a majority is 2");
         QStringList notes;
         for (const NodeState& node : state.nodes)
             notes << ui::scene::noteOf(node, state, true);

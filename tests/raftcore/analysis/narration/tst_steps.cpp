@@ -93,7 +93,8 @@ QString objectionTo(const Walk& walk, bool losesDisks)
         return "The overlay has another verdict.";
     // A count that would suffice is left out, and only a lost disk may cause that.
     const trace::NodeState& node = *state.node(packet.to);
-    const bool waits = node.role == Role::Leader && node.log.lastIndex() > node.commitIndex && !node.configuration.isJoint();
+    const bool waits =
+        node.role == Role::Leader && node.log.lastIndex() > node.commitIndex && !node.configuration.isJoint();
     if (!losesDisks && ui::scene::commitCountsOf(node, state).empty() == waits)
         return "The count disagrees with the leader.";
     return {};
