@@ -20213,6 +20213,11 @@ hat Index %1 und Term %2</translation>
         <source>No packet gets from %1 to %2, or back.</source>
         <translation>Zwischen %1 und %2 kommt kein Paket durch.</translation>
     </message>
+    <message>
+        <source>%1, partly cut</source>
+        <comment>the delay between two data centers</comment>
+        <translation>%1, teils getrennt</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>

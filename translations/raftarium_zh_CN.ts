@@ -20163,6 +20163,11 @@ index %1 and term %2</source>
         <source>No packet gets from %1 to %2, or back.</source>
         <translation>%1 与 %2 之间没有数据包能通过。</translation>
     </message>
+    <message>
+        <source>%1, partly cut</source>
+        <comment>the delay between two data centers</comment>
+        <translation>%1，部分切断</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>

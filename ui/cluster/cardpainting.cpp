@@ -127,8 +127,7 @@ void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
     for (const FrameShape& frame : picture.frames)
         drawFrameTitle(painter, frame, picture.typeScale);
     for (const PairShape& pair : picture.pairs)
-        stampOn(painter,
-                {pair.label.delay, pair.room, FontRole::Small, pair.label.hasFault ? Fault : TextMuted},
+        stampOn(painter, {pair.words, pair.room, FontRole::Small, pair.label.hasFault ? Fault : TextMuted},
                 m_theme.color(Canvas), picture.typeScale);
     for (const NodeShape& node : picture.nodes) {
         // A note that had to move away is tied to its node.

@@ -198,7 +198,9 @@ QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture
     std::vector<QRectF> avoided = taken;
     if (form.nearness == Nearness::BesideItsLinks)
         addLinksOf(side, avoided);
-    return freeRoom(form.size, middle, m_area, avoided,
+    // The packets of a single node leave toward the others, so its label stands away from them.
+    const QPointF away = side.centers.size() == 1 ? (middle - picture.middle) / 2 : QPointF();
+    return freeRoom(form.size, middle + away, m_area, avoided,
                     [&](const QRectF& room) { return pointsAt(room, side, picture); });
 }
 

@@ -13,7 +13,7 @@ namespace {
 // A delay stands on its line, and if possible on no other. A short line has it at its side.
 QRectF roomOnLine(const PairShape& pair, const Picture& picture, const std::vector<QRectF>& taken)
 {
-    const QSizeF size = sizeOfWords(pair.label.delay, FontRole::Small, picture.typeScale) + QSizeF(4, 0);
+    const QSizeF size = sizeOfWords(pair.words, FontRole::Small, picture.typeScale) + QSizeF(4, 0);
     const QRectF area(QPointF(), picture.size);
     for (const bool mayCross : {false, true}) {
         for (const double share : {0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85}) {
@@ -54,6 +54,7 @@ void addFrames(Picture& picture, const scene::Scene& scene)
 
 void outlineFrames(Picture& picture, const std::vector<QRectF>& boxes)
 {
+    constexpr std::size_t maxPairsWithFullWords = 6; // Between more lines, they would take each other's room.
     const double margin = 8 * picture.typeScale;
     for (std::size_t i = 0; i < picture.frames.size(); ++i) {
         const QRectF& box = picture.frames[i].box = boxes.at(i);
@@ -68,7 +69,13 @@ void outlineFrames(Picture& picture, const std::vector<QRectF>& boxes)
     std::ranges::stable_sort(shortestFirst, {}, [](const PairShape* pair) { return pair->line.length(); });
     std::vector<QRectF> taken = boxes;
     for (PairShape* pair : shortestFirst) {
+        pair->words = picture.pairs.size() <= maxPairsWithFullWords ? scene::fullWordsOf(pair->label)
+                                                                    : pair->label.delay;
         pair->room = roomOnLine(*pair, picture, taken);
+        if (pair->room.isNull()) {
+            pair->words = pair->label.delay;
+            pair->room = roomOnLine(*pair, picture, taken);
+        }
         taken.push_back(pair->room);
     }
 }

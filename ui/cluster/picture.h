@@ -205,7 +205,8 @@ struct FrameShape { // A data center is a box around its nodes.
 struct PairShape { // the line between two data centers
     scene::PairLabel label;
     QLineF line{};
-    QRectF room{}; // of its delay; null if that has none
+    QString words{}; // its delay
+    QRectF room{};   // null if they have none
     friend bool operator==(const PairShape&, const PairShape&) = default;
 };
 

@@ -330,6 +330,8 @@ private:
 
     void addFlying()
     {
+        const std::size_t mostQueued = m_picture.flows.empty() ? 8 : 1;
+        std::unordered_map<std::size_t, std::size_t> queued; // by lane
         std::size_t waiting = 0;
         for (const auto& [id, packet] : m_state.inFlight) {
             if (isSurelyInFlow(packet))
@@ -337,6 +339,9 @@ private:
             const auto lane = m_lanes.find(packet.from, packet.to);
             PacketShape shape = packetOf(packet);
             if (!lane || !isShown(m_look.show, shape.kind, shape.faint) || isInFlow(packet, shape))
+                continue;
+            // A long queue would bury its node, so its first packets stand for all, until its link is in focus.
+            if (packet.where != PacketPlace::Link && ++queued[*lane] > mostQueued && !isApart(packet))
                 continue;
             double share = shareOfWay(packet, m_look.playhead);
             if (packet.where == PacketPlace::Gate) {

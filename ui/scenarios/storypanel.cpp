@@ -414,6 +414,9 @@ void StoryPanel::showBody()
         label->setVisible(!text.isEmpty());
     };
     put(m_caption, tellsStep ? m_step : captionWords());
+    // While the run plays on, the caption describes an earlier instant.
+    if (const bool isPast = caption && !tellsStep && m_position.hasLeftCaption && m_position.isRunning; isPast != (m_caption->property("kind").toString() == u"muted"))
+        setKind(m_caption, isPast ? "muted" : "");
     m_caption->setAccessibleName(m_caption->text());
     put(m_why, tellsStep ? m_stepReasons : caption ? detailsOf(*caption, !isBeside()) : QString());
     showQuestion(caption);

@@ -48,7 +48,14 @@ void addVerdict(DataCenterLabel& label, const DataCenter& center, const ClusterS
     if (isStopped)
         return;
     const Ruling::Verdict without = judge.survivesLossOf(center.nodes, state);
-    if (without == Ruling::Yes)
+    // A slow node may fall behind for good, so the cluster is safe only if it needs none.
+    std::vector<raft::NodeId> unreliable = center.nodes;
+    for (const raft::trace::ActiveFault& active : state.faults) {
+        if (const auto* slow = std::get_if<raft::trace::fault::SlowNode>(&active.fault))
+            unreliable.push_back(slow->node);
+    }
+    if (without == Ruling::Yes
+        && (unreliable == center.nodes || judge.survivesLossOf(unreliable, state) == Ruling::Yes))
         say(Safe, Narrator::tr("can be lost", "a data center"));
     else if (without == Ruling::No)
         say(Fatal, Narrator::tr("essential", "a data center"));
@@ -85,6 +92,7 @@ void addDelay(PairLabel& label, const DataCenter& one, const DataCenter& other, 
             : Narrator::tr("cut", "the links between two data centers");
     else
         label.delay = text::duration(*delays.begin());
+    label.isPartlyCut = !label.isCut && states.contains(LinkState::Blocked);
     if (delays.size() > 1)
         label.delay += " – " + text::duration(*delays.rbegin());
 }
@@ -171,6 +179,13 @@ std::vector<PairLabel> labelsOfPairs(const ClusterState& state, raft::Duration u
         }
     }
     return labels;
+}
+
+Text fullWordsOf(const PairLabel& label)
+{
+    return label.isPartlyCut
+        ? Narrator::tr("%1, partly cut", "the delay between two data centers").arg(label.delay)
+        : label.delay;
 }
 
 Text wordsOf(const DataCenters& centers)

@@ -30,10 +30,12 @@ struct PairLabel {
     bool hasFault = false;
     bool isCut = false; // in both directions
     bool isEven = true; // The faults treat all its links alike, so the pair's line says everything.
+    bool isPartlyCut = false;
     friend bool operator==(const PairLabel&, const PairLabel&) = default;
 };
 std::vector<PairLabel> labelsOfPairs(const raft::trace::ClusterState& state, raft::Duration usualDelay,
                                      raft::Time now);
+Text fullWordsOf(const PairLabel& label); // where there is room: "35 ms, partly cut"
 
 Text wordsOf(const raft::trace::DataCenters& centers); // "east (S1, S2) and west (S3), 35 ms apart"
 Text deedOf(const raft::trace::DataCenters& centers);  // It follows "you".

@@ -296,8 +296,13 @@ private:
                 : KnownPacket();
             for (Repeats& repeats : m_repeats)
                 repeats.advance(event);
+            // The futile pre-votes of all nodes for one term share a row.
+            const auto* role = std::get_if<raft::RoleChanged>(&event.body);
+            std::optional<Event> ofAnyNode;
+            if (role != nullptr && role->to == Role::PreCandidate)
+                ofAnyNode = Event{event.n, event.t, {}, *role};
             const auto series = m_repeats[category == Category::Heartbeats ? 1 : 0].add(
-                event, [&](raft::PacketId) { return known; });
+                ofAnyNode ? *ofAnyNode : event, [&](raft::PacketId) { return known; });
             note.label.isRepeat = series && series->repeats > 0;
             note.repeatOf = series ? series->first : 0;
         }

@@ -101,11 +101,14 @@ private:
             m_scene.sides.push_back({std::move(side), standing});
         }
         TextList said;
+        // The delays take most of the cards' labels, so the majority gets one of the focus.
+        const std::size_t limit = maxCardLabels + (m_scene.pairs.size() >= maxCountedDelays ? 1 : 0);
         for (const bool hasMajority : {true, false}) {
             for (auto& [nodes, standing] : m_scene.sides) {
                 if (standing.hasMajority != hasMajority)
                     continue;
-                if (std::ranges::count(said, standing.label) == 0 && take(maxCardLabels))
+                if (std::ranges::count(said, standing.label) == 0
+                    && take(hasMajority ? limit : maxCardLabels))
                     said.push_back(standing.label);
                 else
                     standing.label = {};
@@ -139,6 +142,11 @@ private:
     // Equal notes are one, which stands at the first of its nodes and names them all.
     void addNodeNotes()
     {
+        if (!m_viewing.isSlow
+            && m_focus.source == Focus::Source::Usual) // They would change too fast to be read.
+            return;
+        // In a crowd, a note may find no room next to its node.
+        const bool isCrowded = !m_scene.frames.empty() || m_state.nodes.size() > maxNodesWithLargeMessages;
         std::vector<std::pair<Text, std::vector<raft::NodeId>>> notes;
         for (const raft::NodeId& id : nodesWithNotes()) {
             const NodeState* node = m_state.node(id);
@@ -153,7 +161,9 @@ private:
             const raft::NodeId first = nodes.front();
             std::ranges::sort(nodes, {}, [this](const raft::NodeId& id) { return m_state.node(id); });
             if (take())
-                m_scene.nodeNotes[first] = nodes.size() == 1 ? words : namesOf(nodes) + ":\n" + words;
+                m_scene.nodeNotes[first] = nodes.size() > 1 ? namesOf(nodes) + ":\n" + words
+                    : isCrowded                             ? text::of(first) + ": " + words
+                                                            : words;
         }
     }
 

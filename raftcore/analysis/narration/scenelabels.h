@@ -16,7 +16,7 @@
 namespace ui::scene {
 
 inline constexpr std::size_t maxLabels = 6;
-inline constexpr std::size_t maxCardLabels = 4; // The focus keeps two.
+inline constexpr std::size_t maxCardLabels = 4; // The focus gets the rest.
 // Every pair of data centers shows its delay. Five data centers have ten pairs, so more than this count as this many.
 inline constexpr std::size_t maxCountedDelays = 3;
 

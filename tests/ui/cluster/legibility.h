@@ -107,7 +107,7 @@ inline std::vector<Part> partsOf(const ui::picture::Picture& picture, QStringLis
     for (const ui::picture::FrameShape& frame : picture.frames)
         addCard(frame.label.title, frame.room);
     for (const ui::picture::PairShape& pair : picture.pairs)
-        addCard(pair.label.delay, pair.room);
+        addCard(pair.words, pair.room);
     for (const ui::picture::NodeShape& node : picture.nodes)
         addCard(node.note, node.noteRoom);
     for (const ui::picture::SideShape& side : picture.sides) {

@@ -158,13 +158,28 @@ private Q_SLOTS:
             state.dataCenters = {{{NodeId("east"), east}, {NodeId("west"), west}}, {{40ms}}};
             for (const trace::Fault& fault : faults)
                 state.faults.emplace_back().fault = fault;
-            return QString(build(state, lookAt({800, 500})).pairs.at(0).label.delay);
+            return build(state, lookAt({800, 500})).pairs.at(0).words;
         };
         QCOMPARE(delayWith({}), "40 ms");
         QCOMPARE(delayWith({trace::fault::Delay{{}, {}, 200ms}}), "200 ms");
         QCOMPARE(delayWith({trace::fault::Delay{{}, {}, 5ms}}), "40 ms");
         QCOMPARE(delayWith({trace::fault::Offset{east, west, 100ms}}), "40 ms – 140 ms");
         QCOMPARE(delayWith({trace::fault::Partition{{}, {east, west}}}), "cut");
+        QCOMPARE(delayWith({trace::fault::Partition{{}, {{east[0]}, {east[1], west[0]}}}}),
+                 "40 ms, partly cut");
+    }
+
+    void aDataCenterCannotBeLostIfThatLeavesTheMajorityToASlowNode()
+    {
+        trace::ClusterState state = clusterOf(3);
+        for (trace::NodeState& node : state.nodes) {
+            node.configuration = *state.members();
+            state.dataCenters.all.push_back({NodeId("site-" + node.id.toString()), {node.id}});
+        }
+        QCOMPARE(QString(ui::scene::labelsOfFrames(state).at(0).verdict), "can be lost");
+        state.faults.emplace_back().fault = trace::fault::SlowNode{NodeId("S3"), 200ms};
+        QCOMPARE(QString(ui::scene::labelsOfFrames(state).at(0).verdict), "may be essential");
+        QCOMPARE(QString(ui::scene::labelsOfFrames(state).at(2).verdict), "can be lost");
     }
 
     void eachSideOfAPartitionHasItsLabelWhereThereIsRoom()

@@ -284,7 +284,9 @@ private Q_SLOTS:
         state.nodes[0].up = state.nodes[1].up = true;
         state.nodes[0].role = Role::PreCandidate;
         state.nodes[1].role = Role::Candidate;
-        const Picture picture = build(state, lookAt({720, 540}));
+        Look look = lookAt({720, 540});
+        look.isSlow = true;
+        const Picture picture = build(state, look);
         QCOMPARE(picture.nodes[0].note, QStringLiteral("1 pre-votes; a majority is 3"));
         QCOMPARE(picture.nodes[1].note, QStringLiteral("1 votes; a majority is 3"));
     }

@@ -163,6 +163,17 @@ private Q_SLOTS:
         QCOMPARE(rows.filter("is down"), QStringList());
     }
 
+    void thePreVotesOfAMinorityShareARow()
+    {
+        ListedLab run(optionsOf(15, 1, true));
+        QCOMPARE(run.rows().size(), 1);
+        fault::Partition partition{"free", {{}, {run.session.state().leader()->id}}};
+        for (std::size_t k = 0; k < 14; ++k)
+            partition.groups[k < 6 ? 0 : 1].push_back(run.follower(k));
+        const QStringList rows = run.rowsAddedBy({command::Inflict{partition}}, 3s);
+        QVERIFY2(rows.size() == 2 && rows[1].contains("pre-votes"), qPrintable(rows.join('\n')));
+    }
+
     void aFailureHasItsOwnRow()
     {
         ListedLab run(optionsOf(5, 1, true));
