@@ -81,8 +81,7 @@ LogNews NewsReader::at(const raft::trace::TraceStore& trace, std::uint64_t n, ra
         if (const auto* truncated = std::get_if<raft::LogTruncated>(&event.body)) {
             m_overwrites[event.node] = {event.n, event.t, removedBy(trace, event, truncated->from)};
         } else if (const auto* commit = std::get_if<raft::CommitAdvanced>(&event.body)) {
-            const bool isDecision = std::holds_alternative<raft::why::QuorumReached>(commit->why);
-            m_commits[event.node] = {event.n, event.t, {commit->from.next(), commit->to, isDecision}};
+            m_commits[event.node] = {event.n, event.t, {commit->from.next(), commit->to}};
         }
         return true;
     });

@@ -24,7 +24,6 @@ struct Overwrite {
 
 struct Commit {
     raft::Index first, last;
-    bool isDecision = false; // A leader has counted a majority. Otherwise the node was told of the commit.
     double strength = 1;
 };
 

@@ -96,6 +96,10 @@ class LessonRoomTest : public QObject {
         problems += legibility::problemsOf(room.picture.shownPicture(), room.themes.theme());
         if (!caption.question)
             return problems;
+        for (const ui::picture::SideShape& side : room.picture.shownPicture().sides) {
+            if (side.hasMajority.has_value())
+                problems << "a side has the color of a majority or a minority during a question";
+        }
         const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
         answers.at(caption.question->right)->click();
         settle();
@@ -195,6 +199,20 @@ private Q_SLOTS:
         QVERIFY(wholewindow::illegibleTextIn(window).value(0).contains("covers"));
         second->move(280, 40);
         QVERIFY(wholewindow::illegibleTextIn(window).value(0).contains("cut off"));
+    }
+
+    void theClimaxOfFigure8ShowsOneMessageAndItsCheck()
+    {
+        Room room;
+        QVERIFY(room.open("figure-8"));
+        room.window.session().pause();
+        QVERIFY(room.goTo(5));
+        QStringList labels = wholewindow::labelsIn(room.window);
+        for (QString& label : labels)
+            label = label.section(u':', 0, 0);
+        QCOMPARE(labels,
+                 QStringList({"set x 4", "S5 keeps for S2", "AppendEntries from S5 to S2",
+                              "prevLogTerm matches", "replaces term 2"}));
     }
 
     void askMeUndoAndRewindingMoveNothing_data() { addWindows(); }
