@@ -17134,6 +17134,10 @@ hat Index %1 und Term %2</translation>
         <source>There is no leader now.</source>
         <translation>Zurzeit gibt es keinen Leader.</translation>
     </message>
+    <message>
+        <source>Its last entries are still on their way to its disk. Only what arrives there survives a restart.</source>
+        <translation>Seine letzten Einträge sind noch auf dem Weg zur Festplatte. Nur was dort ankommt, übersteht einen Neustart.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>

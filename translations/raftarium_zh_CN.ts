@@ -17095,6 +17095,10 @@ index %1 and term %2</source>
         <source>There is no leader now.</source>
         <translation>当前没有领导者。</translation>
     </message>
+    <message>
+        <source>Its last entries are still on their way to its disk. Only what arrives there survives a restart.</source>
+        <translation>它最后的条目还在写入磁盘的途中。只有到达磁盘的内容才能在重启后保留。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>

@@ -41,20 +41,23 @@ bool pointsAt(const QRectF& room, const SideShape& side, const Picture& picture)
     return touches(room.adjusted(-2, -2, 2, 2), side) && std::ranges::none_of(picture.sides, isOther);
 }
 
-// Messages between the nodes of a side would fly over its label.
-void addLinksOf(const SideShape& side, std::vector<QRectF>& taken)
+// Messages between the nodes of a side would fly over its label, and so would those that a single node sends.
+void addLinksOf(const SideShape& side, const Picture& picture, std::vector<QRectF>& taken)
 {
-    constexpr int pieces = 5;
-    constexpr double halfWidth = 14;
-    for (qsizetype i = 0; i < side.centers.size(); ++i) {
-        for (qsizetype k = 0; k < i; ++k) {
-            const QLineF link(side.centers[i], side.centers[k]);
-            for (int piece = 1; piece < pieces; ++piece) {
-                const QPointF point = link.pointAt(static_cast<double>(piece) / pieces);
-                taken.emplace_back(point.x() - halfWidth, point.y() - halfWidth, 2 * halfWidth,
-                                   2 * halfWidth);
-            }
+    const auto add = [&taken](const QLineF& link, int pieces) {
+        constexpr double halfWidth = 14;
+        for (int piece = 1; piece < pieces; ++piece) {
+            const QPointF point = link.pointAt(static_cast<double>(piece) / pieces);
+            taken.emplace_back(point.x() - halfWidth, point.y() - halfWidth, 2 * halfWidth, 2 * halfWidth);
         }
+    };
+    for (qsizetype i = 0; i < side.centers.size(); ++i) {
+        for (qsizetype k = 0; k < i; ++k)
+            add({side.centers[i], side.centers[k]}, 5);
+    }
+    if (side.centers.size() == 1) {
+        for (const NodeShape& node : picture.nodes)
+            add({side.centers.front(), node.center}, 8);
     }
 }
 
@@ -197,10 +200,8 @@ QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture
         / static_cast<double>(side.centers.size());
     std::vector<QRectF> avoided = taken;
     if (form.nearness == Nearness::BesideItsLinks)
-        addLinksOf(side, avoided);
-    // The packets of a single node leave toward the others, so its label stands away from them.
-    const QPointF away = side.centers.size() == 1 ? (middle - picture.middle) / 2 : QPointF();
-    return freeRoom(form.size, middle + away, m_area, avoided,
+        addLinksOf(side, picture, avoided);
+    return freeRoom(form.size, middle, m_area, avoided,
                     [&](const QRectF& room) { return pointsAt(room, side, picture); });
 }
 

@@ -330,7 +330,8 @@ private:
 
     void addFlying()
     {
-        const std::size_t mostQueued = m_picture.flows.empty() ? 8 : 1;
+        const bool isBusy = !m_picture.flows.empty();
+        const std::size_t mostQueued = isBusy ? 1 : 8;
         std::unordered_map<std::size_t, std::size_t> queued; // by lane
         std::size_t waiting = 0;
         for (const auto& [id, packet] : m_state.inFlight) {
@@ -341,7 +342,10 @@ private:
             if (!lane || !isShown(m_look.show, shape.kind, shape.faint) || isInFlow(packet, shape))
                 continue;
             // A long queue would bury its node, so its first packets stand for all, until its link is in focus.
-            if (packet.where != PacketPlace::Link && ++queued[*lane] > mostQueued && !isApart(packet))
+            // In busy traffic, an inbox is one queue, which counts on the unused lane from its node to itself.
+            const std::size_t nodes = m_picture.nodes.size();
+            const std::size_t queue = isBusy && packet.where == PacketPlace::Inbox ? *lane % nodes * (nodes + 1) : *lane;
+            if (packet.where != PacketPlace::Link && ++queued[queue] > mostQueued && !isApart(packet))
                 continue;
             double share = shareOfWay(packet, m_look.playhead);
             if (packet.where == PacketPlace::Gate) {

@@ -531,6 +531,8 @@ QString Headline::background(const Event& event) const
                 return tr("These entries were never committed, so no client was told that they were accepted. The current leader overwrites them.");
             },
             [&](const Stopped&) {
+                if (const NodeState* node = state.node(event.node); node && !node->up && node->durableIndex < node->log.lastIndex())
+                    return tr("Its last entries are still on their way to its disk. Only what arrives there survives a restart.");
                 return !book.isOn(Rule::DurableVote) || !book.isOn(Rule::DurableEntries)
                            ? tr("Only what has reached its disk survives. A persistence rule is off, so it may lose votes or entries that it has acknowledged.")
                            : tr("Its term, vote and log are on disk and survive a restart. Its role and timers do not.");

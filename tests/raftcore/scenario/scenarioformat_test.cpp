@@ -244,7 +244,7 @@ private Q_SLOTS:
         cluster::LabOptions options;
         options.nodes = 3;
         options.seed = 5;
-        options.snapshotEntries = 4;
+        options.snapshotEntries = 6;
         options.keptEntries = 1;
         cluster::Lab lab(options);
         const auto state = [&lab] {
