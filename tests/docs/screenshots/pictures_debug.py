@@ -23,5 +23,5 @@ def scene_debug(studio):
     studio.take("debug-window")
     studio.click(1050, 620)  # Proven
     studio.take("debug-proof", (0, 104, 424, 210))
-    studio.click(1050, 551)  # the wrong step
+    studio.click(1050, 488)  # S1 accepted prevLogIndex 2
     studio.take("debug-source", (0, 194, 424, 395))

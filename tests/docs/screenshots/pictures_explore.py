@@ -9,8 +9,9 @@ from studio import wait_for
 from first_steps import Recording  # studio has put its folder on the path
 
 ABOVE_TIMELINE = (0, 80, 858, 520)  # the picture and its caption, in the workspace Learn
-LOGS = (860, 80, 420, 362)
-NODES = {"S1": (428, 150), "S5": (233, 306)}  # while the timeline is closed
+WITH_LOGS = (0, 80, 1280, 520)
+LOGS = (860, 80, 420, 422)
+NODES = {"S1": (428, 164), "S2": (696, 310), "S3": (594, 547), "S5": (161, 310)}  # while the timeline is closed
 RING_RADIUS = 45
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
 NODE_MENU = {"Append": 21, "Isolate": 193}  # from the top of a leader's menu
@@ -91,17 +92,17 @@ def explore_partition(studio):
     studio.key("shift+l")
     give(studio, "append s4")
     studio.key("c")
-    studio.take("explore-commit", (0, 80, 1280, 520))
+    studio.take("explore-commit", WITH_LOGS)
     partition_leader(studio)
     give(studio, "append s4", "append s1")
     studio.key("c")
-    studio.take("explore-partition", ABOVE_TIMELINE)
-    take_marks(studio, minority=(303, 331, 116, 30), majority=(438, 275, 116, 30), accepted=(250, 368, 64, 30))
+    studio.take("explore-partition", WITH_LOGS)
+    take_marks(studio, minority=(238, 334, 116, 30), majority=(499, 271, 116, 30), accepted=(226, 369, 36, 32))
     studio.key("w")
     time.sleep(2)  # Why checks its causes in the background.
-    studio.take("explore-why", (860, 306, 420, 390))
+    studio.take("explore-why", (858, 306, 422, 378))
     studio.key("Escape", "h", *"m" * 12)
-    studio.take("explore-healed", ABOVE_TIMELINE)
+    studio.take("explore-healed", (0, 80, 1280, 634))
 
 
 def click(studio, *controls):
@@ -163,9 +164,11 @@ def build_figure_8(studio):
     click(studio, "Elections by hand", "Append")
     for node in ("S1", "S2", "S3", "S5"):
         run.expect(kind="commit", node=node)
-    studio.desktop.do("mousemove", *ring_of("S1"))
     studio.settle(3)
+    studio.desktop.do("mousemove", *ring_of("S1"))
+    time.sleep(0.4)  # A little later, a tool tip would cover S2.
     take_moving(studio, "explore-by-hand", (0, 0, 1280, 616))
+    take_moving(studio, "mark-ring-button", (109, 254, 104, 108))
     elect("S1", 2)
     time.sleep(6)  # The last votes arrive.
 
@@ -220,7 +223,7 @@ def turn_rule_off(studio):
     studio.take("explore-comparison")
     take_marks(studio, violated=(1142, 341, 56, 30))
     studio.click(945, 94)  # Outcomes
-    studio.take("panel-outcomes", (858, 80, 422, 400))
+    studio.take("panel-outcomes", (858, 80, 422, 389))
     studio.click(1256, 94)  # closes that panel
     studio.click(1219, 94)  # swaps the two branches
     studio.key("w")
@@ -235,19 +238,20 @@ def scene_marks(studio):
     studio.desktop.do("mousemove", 500, 15)
     give(studio, "timeline off")
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
-    studio.desktop.do("mousemove", 624, 306)  # The ring of the step's node goes to the node that is pointed at.
-    take_marks(studio, follower=(376, 96, 190, 106), leader=(140, 488, 225, 122), append_entries=(352, 552, 100, 56),
-               heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(140, 555, 118, 46))
-    studio.key("ctrl+l")
-    take_marks(studio, committed=(871, 573, 28, 24), uncommitted=(1070, 573, 28, 24),  # from the legend
-               not_durable=(871, 601, 28, 20), overwritten=(1070, 601, 28, 20), hidden=(1070, 621, 28, 20))
+    studio.desktop.do("mousemove", *NODES["S1"])  # The ring of the step's node goes to the node that is pointed at.
+    take_marks(studio, follower=(26, 260, 186, 100), leader=(136, 478, 184, 120), append_entries=(324, 534, 82, 40),
+               heartbeat=(431, 437, 40, 28), request=(502, 366, 74, 50))
     studio.desktop.do("mousemove", 500, 15)
+    studio.key("ctrl+l")
+    take_marks(studio, committed=(871, 506, 28, 24), uncommitted=(1070, 506, 28, 24),  # from the legend
+               not_durable=(871, 534, 28, 20), overwritten=(1070, 534, 28, 20), hidden=(1070, 555, 28, 19))
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
     studio.key("period")
-    take_marks(studio, down=(498, 508, 175, 102), paused=(574, 254, 182, 104), warning=(80, 284, 100, 48),
-               transfer=(200, 232, 66, 34), held=(292, 197, 60, 40), one_way=(400, 277, 110, 24),
-               faulty_link=(490, 180, 70, 44), cut=(452, 335, 74, 36))
+    take_marks(studio, down=(544, 497, 172, 100), paused=(646, 260, 180, 100), warning=(8, 298, 98, 26),
+               transfer=(132, 240, 58, 34), held=(262, 212, 60, 40), one_way=(410, 292, 242, 32),
+               faulty_link=(530, 212, 70, 44), cut=(482, 336, 60, 38), just_committed=(911, 203, 99, 26),
+               client=(2, 82, 196, 52))
 
     studio.start(*PAUSED_LAB)
     give(studio, "timeline off")
@@ -256,15 +260,17 @@ def scene_marks(studio):
     studio.key("c")
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
     studio.key(*"m" * 6)
-    take_marks(studio, granted=(514, 454, 68, 31))
+    take_marks(studio, granted=(600, 436, 46, 42))
     studio.key("m")
-    take_marks(studio, request_vote=(452, 216, 112, 34), denied=(420, 480, 58, 50),
-               rejected=(210, 346, 62, 44), lost=(388, 560, 80, 42), no_majority=(140, 488, 220, 122),
-               client=(2, 82, 230, 62), voted=(678, 285, 84, 38), denial=(42, 285, 138, 78))
-    studio.key(*"mmm")
-    take_marks(studio, candidate=(496, 486, 216, 124))
+    take_marks(studio, request_vote=(452, 228, 48, 44), denied=(440, 466, 50, 38), rejected=(146, 348, 60, 44),
+               lost=(402, 534, 54, 30), no_majority=(110, 478, 204, 120), denial=(0, 357, 136, 43))
+    studio.key("2")  # Only the node in focus has a note.
+    take_marks(studio, voted=(752, 298, 102, 52))
+    studio.key(*"mmm", "3")
+    take_marks(studio, candidate=(536, 474, 270, 130))
+    studio.key("Escape")
     give(studio, "add node")
-    take_marks(studio, non_member=(62, 200, 224, 104))
+    take_marks(studio, non_member=(26, 208, 212, 102))
 
 
 def scene_marks_of_lessons(studio):
@@ -278,9 +284,9 @@ def scene_marks_of_lessons(studio):
             studio.settle()
 
     go_to("25-membership-joint", 3)
-    take_marks(studio, joint=(272, 82, 262, 58), configuration=(604, 100, 94, 26), ring_button=(678, 190, 72, 74))
+    take_marks(studio, joint=(272, 35, 304, 57), configuration=(1095, 82, 86, 54))
     go_to("26-snapshots", 2)
-    take_marks(studio, snapshot=(34, 354, 106, 46))
+    take_marks(studio, snapshot=(900, 91, 172, 36))
 
 
 def scene_panels(studio):
@@ -302,10 +308,11 @@ def scene_panels(studio):
     give(studio, "append leader")
     studio.key("c")
     give(studio, "local read s4", "append leader")
-    studio.key("period")
+    studio.key(*"m" * 5)  # until S2 has checked an AppendEntries
+    studio.take("panel-logs", (860, 80, 420, 530))
     studio.key("ctrl+l")
-    studio.take("panel-logs", LOGS)
-    studio.take("panel-legend", (860, 440, 420, 270))
+    studio.take("panel-legend", (860, 374, 420, 312))
+    studio.key("ctrl+l")
     studio.key("alt+2")
     studio.take("workspace-faults")
     take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)

@@ -30,7 +30,7 @@ def scene_inject_faults(studio):
 
 
 def scene_was_that_luck(studio):
-    studio.shell("raftarium-cli lab --for 9s --delay 75ms --jitter 10ms --disk-latency 5ms --append 20/s "
+    studio.shell("raftarium-cli lab --for 14s --delay 75ms --jitter 10ms --disk-latency 5ms --append 20/s "
                  "--kill-leader-at 4s --quiet --trace slow.raftlog")
     studio.start("slow.raftlog")
     studio.key("z", "alt+z")

@@ -7,12 +7,12 @@ import time
 from pictures_explore import CONTROLS, PAUSED_LAB, give, watch
 from studio import ROOT
 
-TOP, WIDTH, HEIGHT = 80, 858, 536  # the picture; its sentence cannot keep up with a run that never lingers
+TOP, WIDTH, HEIGHT = 80, 1280, 536  # the picture and Logs; the sentence cannot keep up with a run that never lingers
 TARGET_BOX = (285, 57)
 WHEEL_UP, WHEEL_DOWN = 4, 5
 FRAMES_PER_SECOND = 20
 # Only the part of a frame that has changed is stored, and dithering would change all of it.
-AS_GIF = ("scale=700:-1:flags=area,split[a][b];[a]palettegen=max_colors=96[p];"
+AS_GIF = ("scale=900:-1:flags=area,split[a][b];[a]palettegen=max_colors=96[p];"
           "[b][p]paletteuse=dither=none:diff_mode=rectangle")
 
 

@@ -44,6 +44,7 @@ def scene_teach_exercise(studio):
     studio.find_action("New lesson")
     studio.key("shift+l")
     studio.click(1186, 625)  # Student starts here
+    studio.desktop.do("mousemove", 500, 15)
     studio.key("4", "t", "shift+l")
     studio.take("teach-solution", EDITOR)
 
@@ -124,5 +125,6 @@ def scene_teach_page(studio):
         click("*[@id='menu']//button", "Start an election on S4")
         while not find("#verdict").text:
             find("#forward").click()
+        find("#verdict").click()  # takes the pointer off the button
         take("teach-solved")
         hand_in("1002", "student-b.json")
