@@ -147,8 +147,10 @@ void Cards::addClient(const Picture& picture)
     const auto formWith = [&](std::size_t rows) {
         return Form{sizeOfCard(picture, rows), Nearness::Anywhere, rows};
     };
-    const auto doubtful = std::ranges::count_if(
-        picture.requests, [](const RequestShape& each) { return each.showsLoss || each.mayBeStale; });
+    const auto doubtful = std::ranges::count_if(picture.requests, [&](const RequestShape& each) {
+        const NodeShape* asked = each.outcome ? nullptr : picture.node(each.arrowAt);
+        return each.showsLoss || each.mayBeStale || (asked != nullptr && asked->lacksMajority);
+    });
     Card card{
         .owner = Owner::Client, .forms = {}, .inBand = formWith(doubtful > 0 ? picture.requests.size() : 1)};
     card.forms = {formWith(scene::maxRequestsShown), formWith(picture.requests.size()), *card.inBand};

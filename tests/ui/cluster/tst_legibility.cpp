@@ -280,6 +280,28 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
 
+    void aSmallPictureKeepsTheRequestThatWaitsAtALeaderWithoutAMajority()
+    {
+        trace::ClusterState state = clusterOf(5);
+        state.nodes[2].up = state.nodes[3].up = state.nodes[4].up = false;
+        for (std::size_t i = 0; i < 3; ++i) {
+            trace::Requested request;
+            request.client = "you";
+            request.serial = i + 1;
+            request.entries = {"set something " + std::to_string(i)};
+            state.apply({i + 1, Time(), state.nodes[i].id, request});
+        }
+        int shortened = 0;
+        for (int width = 400; width <= 700; width += 20) {
+            const Look look = lookAt(QSizeF(width, 420));
+            state.nodes[0].role = Role::Follower;
+            shortened += build(state, look).requests.size() == 1 ? 1 : 0;
+            state.nodes[0].role = Role::Leader;
+            QCOMPARE(build(state, look).requests.size(), 3U);
+        }
+        QVERIFY(shortened > 0);
+    }
+
     void eachRequestHasItsOwnRowAndArrow()
     {
         for (const QSizeF size : {QSizeF(520, 400), QSizeF(858, 460), QSizeF(1500, 850)}) {
