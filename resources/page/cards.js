@@ -49,12 +49,17 @@ function placeNotes(notes, {view, stage, points, taken}) {
   const area = {x: 2, y: 2, width: stage.width - 4, height: stage.height - 4};
   const elements = notes.map(([, words]) => html("p", "note", words));
   byId("node-notes").replaceChildren(...elements);
-  const sizes = elements.map(element => ({width: element.offsetWidth + 1, height: element.offsetHeight}));
   notes.forEach(([node], i) => {
-    const [words, size, {side}] = [taken[node], sizes[i], points[node]];
-    const overhang = (size.width - words.width) / 2 * (side === "right" ? 1 : side === "left" ? -1 : 0);
-    const wish = {x: words.x + words.width / 2 + overhang, y: words.y + words.height + 1 + size.height / 2};
-    const room = freeRoom(size, wish, area, [...taken, ...points.map(roomOfDisc)]);
+    const [words, {side}] = [taken[node], points[node]];
+    /** @type {(maxWidth: string) => Box | undefined} */
+    const roomWithin = maxWidth => {
+      elements[i].style.maxWidth = maxWidth;
+      const size = {width: elements[i].offsetWidth + 1, height: elements[i].offsetHeight};
+      const overhang = (size.width - words.width) / 2 * (side === "right" ? 1 : side === "left" ? -1 : 0);
+      const wish = {x: words.x + words.width / 2 + overhang, y: words.y + words.height + 1 + size.height / 2};
+      return freeRoom(size, wish, area, [...taken, ...points.map(roomOfDisc)]);
+    };
+    const room = roomWithin("") || roomWithin("9em") || roomWithin("6em");
     elements[i].dataset.of = view && view.film.nodes[node].name;
     putInto(room, elements[i]);
     if (room) taken.push(room);

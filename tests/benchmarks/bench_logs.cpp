@@ -31,7 +31,7 @@ private Q_SLOTS:
         QFETCH(QSize, size);
         QFETCH(int, zoom);
         const ui::Theme theme(ui::ThemeKind::Dark);
-        const Measures measures = measuresOf(theme, zoom);
+        const Measures measures = measuresFor(contentsOf(m_state), theme, size, zoom);
         QImage image(size, QImage::Format_RGB32);
         CellSprites sprites;
         sprites.use(theme, measures, 1);

@@ -280,7 +280,7 @@ private:
             return;
         ui::scene::Viewing viewing = viewingOf(m_state, m_run.header(), m_now);
         viewing.isSlow = !isLarge;
-        if (m_overwriteFrame >= 0)
+        if (!isLarge || m_overwriteFrame >= 0)
             viewing.news = m_news.at(m_run, m_state.n, m_now, 0);
         const ui::scene::Scene scene = ui::scene::sceneOf(m_state, viewing);
         m_hasLabels = !scene.notices.empty() || !scene.nodeNotes.empty() || !scene.logNotes.empty();

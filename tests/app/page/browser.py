@@ -20,7 +20,8 @@ RESOURCES = Path(__file__).resolve().parents[3] / "resources"
 TRIES_EVERY_SEED = "RAFTARIUM_EVERY_SEED" in os.environ  # ./test --all sets it
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--disable-extensions",
-         "--disable-site-isolation-trials", "--window-size=1280,800"]
+         "--disable-site-isolation-trials", "--window-size=1280,800",
+         "--disable-ipc-flooding-protection"]  # Chromium would ignore the address after 200 changes in ten seconds.
 NODES = """return [...document.querySelectorAll(".node")].map(node => {
   const {x, y, width} = node.querySelector(".back").getBoundingClientRect();
   return [node.dataset.node, node.classList[1], x + width / 2, y + width / 2];

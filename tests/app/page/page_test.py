@@ -171,7 +171,7 @@ class Page(BrowserTest):
         self.press("1")
         self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
         self.assertEqual((len(self.each("#logs .next")), self.each(".line.progress")),
-                         (4, ["S1 keeps for each follower: ● matchIndex, ▲ nextIndex"]))
+                         (4, ["S1 keeps for its followers: ● matchIndex, ▲ nextIndex"]))
         self.browser.execute_script("""const {film} = player;
           const packet = film.packets.find(row => film.texts[row[4]] === "entries");
           player.seekFrame(packet[0]);

@@ -93,8 +93,7 @@ let captions = 0;
 class Pictures(CourseTest):
     def test_a_still_shows_what_its_lesson_is_about(self):
         self.open(self.course, "lesson=02-split-vote&step=3")
-        for note, rival in zip(self.each("p.note"), ("S2", "S1"), strict=True):
-            self.assertRegex(note, f"^1 vote.*; a majority is 3\ndenied {rival}")
+        self.assertEqual(self.each("p.note"), ["S1, S2:\n1 vote; a majority is 3"])
         self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
         self.assertEqual(self.each("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
         self.follow("lesson=07-figure-7&step=2")
