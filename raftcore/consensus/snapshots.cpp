@@ -424,7 +424,7 @@ bool Raft::takeChunk(Step& step, const NodeId& from, const InstallSnapshot& chun
     return false;
 }
 
-// The sender of a refused snapshot is told that nothing is missing, so it sends only heartbeats from then on.
+// The reply to a refused snapshot says that nothing is missing, so the leader sends only heartbeats from then on.
 SnapshotPtr Raft::takeWholeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk)
 {
     Partial& partial = *m_partial;

@@ -15,8 +15,8 @@ std::vector<raft::trace::ActiveFault> wrongNow(const raft::trace::ClusterState& 
 
 // A repeating fault is listed between its rounds too, under the id of its repetition.
 std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state);
-// A fault that acts once is told as it is: "S1 is down". One that repeats is told as it was given, because only that
-// stays true between its rounds: "you kill the leader (for 2 s every 5 s)". Without the run, its latest round stands in.
+// Describes a one-time fault by its effect: "S1 is down". Describes a repeating one by its command, which stays true
+// between its rounds: "you kill the leader (for 2 s every 5 s)". Without the run, it uses the latest round.
 QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state,
                 const raft::trace::TraceStore* run = nullptr);
 std::vector<raft::cluster::Command> commandsToHeal(const FaultGroup& group);

@@ -75,6 +75,13 @@ bool isInWayOfMessages(const QRectF& room, const Picture& picture)
     return std::hypot(off.x() / radii.x(), off.y() / radii.y()) < 1;
 }
 
+std::vector<QRectF> withBoxes(std::vector<QRectF> taken, const Picture& picture)
+{
+    for (const FrameShape& frame : picture.frames)
+        taken.push_back(frame.box);
+    return taken;
+}
+
 QRectF areaForCards(const Picture& picture)
 {
     return QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin);
@@ -147,12 +154,12 @@ void Cards::addClient(const Picture& picture)
     const auto formWith = [&](std::size_t rows) {
         return Form{sizeOfCard(picture, rows), Nearness::Anywhere, rows};
     };
-    const auto doubtful = std::ranges::count_if(picture.requests, [&](const RequestShape& each) {
+    const bool hasDoubtful = std::ranges::any_of(picture.requests, [&](const RequestShape& each) {
         const NodeShape* asked = each.outcome ? nullptr : picture.node(each.arrowAt);
         return each.showsLoss || each.mayBeStale || (asked != nullptr && asked->lacksMajority);
     });
     Card card{
-        .owner = Owner::Client, .forms = {}, .inBand = formWith(doubtful > 0 ? picture.requests.size() : 1)};
+        .owner = Owner::Client, .forms = {}, .inBand = formWith(hasDoubtful ? picture.requests.size() : 1)};
     card.forms = {formWith(scene::maxRequestsShown), formWith(picture.requests.size()), *card.inBand};
     m_cards.push_back(std::move(card));
 }
@@ -190,12 +197,9 @@ QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture
                       const std::vector<QRectF>& taken) const
 {
     if (card.owner != Owner::Side) {
-        std::vector<QRectF> avoided = taken;
-        for (const FrameShape& frame : picture.frames)
-            avoided.push_back(frame.box);
-        return freeRoom(form.size, m_area.topLeft(), m_area, avoided, [&](const QRectF& room) {
-            return !m_avoidsRing || !isInWayOfMessages(room, picture);
-        });
+        return freeRoom(
+            form.size, m_area.topLeft(), m_area, withBoxes(taken, picture),
+            [&](const QRectF& room) { return !m_avoidsRing || !isInWayOfMessages(room, picture); });
     }
     const SideShape& side = picture.sides[card.number];
     const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
@@ -290,10 +294,7 @@ void placeWhyLink(Picture& picture, QSizeF size)
         return;
     const QRectF area = areaForCards(picture);
     const std::vector<QRectF> taken = takenRooms(picture);
-    std::vector<QRectF> withBoxes = taken;
-    for (const FrameShape& frame : picture.frames)
-        withBoxes.push_back(frame.box);
-    picture.whyLink = freeRoom(size, area.topRight(), area, withBoxes);
+    picture.whyLink = freeRoom(size, area.topRight(), area, withBoxes(taken, picture));
     if (picture.whyLink.isNull())
         picture.whyLink = freeRoom(size, area.topRight(), area, taken);
 }

@@ -332,7 +332,7 @@ private:
     {
         const bool isBusy = !m_picture.flows.empty();
         const std::size_t mostQueued = isBusy ? 1 : 8;
-        std::unordered_map<std::size_t, std::size_t> queued; // by lane
+        std::map<std::pair<NodeId, NodeId>, std::size_t> queued; // by sender and receiver
         std::size_t waiting = 0;
         for (const auto& [id, packet] : m_state.inFlight) {
             if (isSurelyInFlow(packet))
@@ -342,10 +342,9 @@ private:
             if (!lane || !isShown(m_look.show, shape.kind, shape.faint) || isInFlow(packet, shape))
                 continue;
             // A long queue would bury its node, so its first packets stand for all, until its link is in focus.
-            // In busy traffic, an inbox is one queue, which counts on the unused lane from its node to itself.
-            const std::size_t nodes = m_picture.nodes.size();
-            const std::size_t queue = isBusy && packet.where == PacketPlace::Inbox ? *lane % nodes * (nodes + 1) : *lane;
-            if (packet.where != PacketPlace::Link && ++queued[queue] > mostQueued && !isApart(packet))
+            // In busy traffic, an inbox is one queue for all senders.
+            const NodeId sender = isBusy && packet.where == PacketPlace::Inbox ? NodeId() : packet.from;
+            if (packet.where != PacketPlace::Link && ++queued[{sender, packet.to}] > mostQueued && !isApart(packet))
                 continue;
             double share = shareOfWay(packet, m_look.playhead);
             if (packet.where == PacketPlace::Gate) {

@@ -20,7 +20,7 @@ class ThemeManager;
 namespace ui::scenarios {
 
 // The bar of a lesson: its title, the present caption in large type, the note behind it, a question to predict by, and
-// Back and Next. It says what the person wants; where the story is, it is told. GUI thread.
+// Back and Next. It signals clicks, and gets its position from setPosition(). GUI thread.
 class StoryPanel : public QWidget {
     Q_OBJECT
 

@@ -2,6 +2,7 @@
 #include "ui/session/sessionfocus.h"
 
 #include "raftcore/analysis/narration/steps.h"
+#include "raftcore/analysis/why/subjectfocus.h"
 #include "ui/session/session.h"
 
 namespace ui {
@@ -17,22 +18,6 @@ std::optional<Focus> focusOnEventOf(const Session& session, std::uint64_t n, Foc
                                            : std::nullopt;
 }
 
-std::optional<Focus> focusOnSubject(const Subject& subject, const Session& session)
-{
-    constexpr Focus::Source user = Focus::Source::User;
-    if (const auto* node = std::get_if<NodeRef>(&subject))
-        return Focus{user, {node->node}};
-    if (const auto* entry = std::get_if<EntryRef>(&subject))
-        return Focus{.source = user, .nodes = {entry->node}, .index = entry->index};
-    if (const auto* link = std::get_if<LinkRef>(&subject))
-        return Focus{user, {}, link->from, link->to};
-    if (const auto* packet = std::get_if<PacketRef>(&subject))
-        return scene::focusOnPacket(packet->packet, session.state(), user);
-    if (const auto* event = std::get_if<EventRef>(&subject))
-        return focusOnEventOf(session, event->n, user);
-    return std::nullopt;
-}
-
 } // namespace
 
 std::optional<Focus> focusIn(const Session& session)
@@ -40,7 +25,9 @@ std::optional<Focus> focusIn(const Session& session)
     if (!session.isOpen())
         return std::nullopt;
     for (const Subject* subject : {&session.hovered(), &session.selected()}) {
-        if (auto focus = focusOnSubject(*subject, session))
+        const auto* event = std::get_if<EventRef>(subject);
+        if (auto focus = event != nullptr ? focusOnEventOf(session, event->n, Focus::Source::User)
+                                          : scene::focusOnSubject(*subject, session.state()))
             return focus;
     }
     const std::optional<StepSpan> step = session.toldStep();

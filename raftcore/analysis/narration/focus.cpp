@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/focus.h"
 
+#include "raftcore/analysis/narration/scene.h"
+
 #include <algorithm>
 
 namespace ui::scene {
@@ -24,9 +26,7 @@ Focus usualFocus(const ClusterState& state)
 {
     const NodeState* candidate = nullptr;
     for (const NodeState& node : state.nodes) {
-        const bool campaigns =
-            node.up && (node.role == raft::Role::Candidate || node.role == raft::Role::PreCandidate);
-        if (campaigns && (candidate == nullptr || node.roleSince > candidate->roleSince))
+        if (isCampaigning(node) && (candidate == nullptr || node.roleSince > candidate->roleSince))
             candidate = &node;
     }
     Focus focus;

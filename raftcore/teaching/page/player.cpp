@@ -8,6 +8,7 @@
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/questions.h"
+#include "raftcore/analysis/why/subjectfocus.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/harm/ending.h"
@@ -381,23 +382,15 @@ private:
         return Value::object({{"items", items}});
     }
 
-    // What the user has selected, or else the step that is told, or else the nodes of the caption.
+    // What the user has selected, or else the current step, or else the nodes of the caption.
     std::optional<ui::scene::Focus> focusOf(const Request& request, const trace::ClusterState& state)
     {
         using ui::scene::Focus;
-        constexpr Focus::Source user = Focus::Source::User;
         const ui::Subject subject = request.subject();
-        if (const auto* node = std::get_if<ui::NodeRef>(&subject);
-            node != nullptr && state.node(node->node) != nullptr)
-            return Focus{user, {node->node}};
-        if (const auto* entry = std::get_if<ui::EntryRef>(&subject))
-            return Focus{.source = user, .nodes = {entry->node}, .index = entry->index};
-        if (const auto* link = std::get_if<ui::LinkRef>(&subject))
-            return Focus{user, {}, link->from, link->to};
-        if (const auto* packet = std::get_if<ui::PacketRef>(&subject)) {
-            if (auto focus = ui::scene::focusOnPacket(packet->packet, state, user))
-                return focus;
-        }
+        const auto* node = std::get_if<ui::NodeRef>(&subject);
+        const bool isUnknown = node != nullptr && state.node(node->node) == nullptr;
+        if (auto focus = isUnknown ? std::nullopt : ui::scene::focusOnSubject(subject, state))
+            return focus;
         if (request.number("isTold") != 0) {
             const auto step = ui::RunSteps(m_camera->indexOfRun()).at(state.n);
             trace::Event first;

@@ -111,22 +111,17 @@ Value centersIn(const Scene& scene, const ClusterState& state)
 Values packetNamesIn(const Scene& scene, const ClusterState& state)
 {
     Values names;
-    const auto add = [&](const trace::PacketState& packet, const Text& words, bool isLost) {
-        names.emplace_back(
-            Values{positionOf(packet.from, state), positionOf(packet.to, state), words, isLost});
+    const auto add = [&](PacketId id, const Text& words) {
+        if (const auto way = ui::scene::focusOnPacket(id, state, scene.focus.source))
+            names.emplace_back(Values{positionOf(way->from, state), positionOf(way->to, state), words,
+                                      !state.inFlight.contains(id)});
     };
     const auto chosen =
         scene.describesPacket ? state.inFlight.find(*scene.focus.packet) : state.inFlight.end();
     if (chosen != state.inFlight.end() && chosen->second.msg)
-        add(chosen->second, ui::scene::nameOf(*chosen->second.msg), false);
-    for (const auto& [id, words] : scene.packetNames) {
-        const auto isMeant = [&id](const trace::EndedPacket& each) { return each.packet.id == id; };
-        if (const auto flying = state.inFlight.find(id); flying != state.inFlight.end())
-            add(flying->second, words, false);
-        else if (const auto ended = std::find_if(state.ended.rbegin(), state.ended.rend(), isMeant);
-                 ended != state.ended.rend())
-            add(ended->packet, words, true);
-    }
+        add(chosen->first, ui::scene::nameOf(*chosen->second.msg));
+    for (const auto& [id, words] : scene.packetNames)
+        add(id, words);
     return names;
 }
 
