@@ -37,7 +37,7 @@ raftarium_library(app_cli COLD
     schedulecheck.h
     soakcommand.cpp
     soakcommand.h
-    statstext.cpp
+    coststext.cpp statstext.cpp
     statstext.h
     summary.cpp summary.h
     terminal.cpp

@@ -2,6 +2,7 @@
 #include "app/cli/statstext.h"
 
 #include "app/cli/banner.h"
+#include "app/cli/coststext.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/narration/electionwords.h"
@@ -75,46 +76,6 @@ QJsonObject asJson(const PacketFates& packets)
             {QStringLiteral("inFlight"), static_cast<qint64>(packets.inFlight())}};
 }
 
-QJsonValue asJson(const std::optional<raft::index::ElectionStep>& step)
-{
-    if (!step)
-        return {};
-    return QJsonObject{{QStringLiteral("atUs"), static_cast<qint64>(step->at.count())},
-                       {QStringLiteral("node"), QString(text::of(step->node))},
-                       {QStringLiteral("term"), static_cast<qint64>(step->term.value())}};
-}
-
-QJsonObject asJson(const raft::index::Outage& outage, const raft::index::RunIndex& run)
-{
-    constexpr std::array reasons{"deposed", "votes-missed", "split", "log-behind", "too-few-votes"}; // by Election::Result
-    QJsonArray faults, failedTerms;
-    for (const std::size_t position : outage.faults) {
-        const raft::index::FaultSpan& span = run.timeline().faults()[position];
-        faults.append(QJsonObject{{QStringLiteral("what"), QString(Text(whatOf(span.fault)))},
-                                  {QStringLiteral("event"), static_cast<qint64>(span.began)},
-                                  {QStringLiteral("text"), QString(Narrator::fault(span.fault))}});
-    }
-    for (const raft::Term term : outage.failedTerms) {
-        const auto result = run.timeline().leadership().elections().at(term).result();
-        failedTerms.append(QJsonObject{{QStringLiteral("term"), static_cast<qint64>(term.value())},
-                                       {QStringLiteral("reason"), QLatin1String(reasons.at(static_cast<std::size_t>(result)))}});
-    }
-    const QJsonObject requests{{QStringLiteral("delayed"), static_cast<qint64>(outage.requests.delayed)},
-                               {QStringLiteral("rejected"), static_cast<qint64>(outage.requests.rejected)},
-                               {QStringLiteral("timedOut"), static_cast<qint64>(outage.requests.timedOut)},
-                               {QStringLiteral("unknown"), static_cast<qint64>(outage.requests.unknown)},
-                               {QStringLiteral("unanswered"), static_cast<qint64>(outage.requests.unanswered)}};
-    return {{QStringLiteral("fromUs"), static_cast<qint64>(outage.from.count())},
-            {QStringLiteral("untilUs"), static_cast<qint64>(outage.until.value_or(run.lastTime()).count())},
-            {QStringLiteral("ended"), outage.until.has_value()},
-            {QStringLiteral("faults"), faults},
-            {QStringLiteral("requests"), requests},
-            {QStringLiteral("noticed"), asJson(outage.noticed)},
-            {QStringLiteral("failedTerms"), failedTerms},
-            {QStringLiteral("won"), asJson(outage.won)},
-            {QStringLiteral("text"), QString(ui::why::outageSentence(run.timeline(), outage, run.lastTime()))}};
-}
-
 QString requestCounts(const Statistics& s)
 {
     const QString counts = StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown, %5 without a reply")
@@ -138,21 +99,6 @@ QString electionCounts(const raft::index::RunIndex& run)
 }
 
 } // namespace
-
-QStringList outageLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount)
-{
-    raft::index::Outages listed = run.timeline().outages();
-    std::ranges::stable_sort(listed, std::greater(), [now](const raft::index::Outage& each) { return each.length(now); });
-    const std::size_t others = listed.size() - std::min(listed.size(), maxCount);
-    listed.resize(listed.size() - others);
-    std::ranges::sort(listed, {}, &raft::index::Outage::from);
-    QStringList lines;
-    for (const raft::index::Outage& outage : listed)
-        lines << StatsTr::tr("  at %1: %2", "a time, an outage").arg(text::clock(outage.from), ui::why::outageSentence(run.timeline(), outage, now));
-    if (others > 0)
-        lines << StatsTr::tr("  and %Ln shorter ones", "outages", static_cast<int>(others));
-    return lines;
-}
 
 QString toText(const raft::index::RunIndex& run)
 {
@@ -204,6 +150,8 @@ QString toText(const raft::index::RunIndex& run)
         add(QStringLiteral("  ") + Narrator::messageName(kind), fatesOf(packets));
     add(StatsTr::tr("Faults"), isOfLog ? StatsTr::tr("unknown") : known(Known::Faults, text::of(s.faults)));
     add(StatsTr::tr("Violations"), text::of(s.violations));
+    if (const QStringList costs = run.knowsOutages() ? costLines(run, s.last, SIZE_MAX) : QStringList(); !costs.isEmpty())
+        lines << QString() << StatsTr::tr("Costs") << costs;
     if (!run.timeline().outages().empty())
         lines << QString() << StatsTr::tr("Outages") << outageLines(run, s.last, SIZE_MAX);
     lines << QString() << StatsTr::tr("Leaders");
@@ -237,9 +185,7 @@ QString toJson(const raft::index::RunIndex& run)
     QJsonObject reads;
     for (const auto& [mode, count] : s.reads)
         reads.insert(QString::fromUtf8(raft::toString(mode).data(), static_cast<qsizetype>(raft::toString(mode).size())), static_cast<qint64>(count));
-    QJsonArray reigns, nodes, rulesOff, outages;
-    for (const raft::index::Outage& outage : run.timeline().outages())
-        outages.append(asJson(outage, run));
+    QJsonArray reigns, nodes, rulesOff;
     for (const std::string& name : s.rulesOff)
         rulesOff.append(QString::fromStdString(name));
     for (const raft::index::Reign& reign : s.reigns)
@@ -268,7 +214,8 @@ QString toJson(const raft::index::RunIndex& run)
                           {QStringLiteral("electionDurations"), asJson(s.elections.durations)},
                           {QStringLiteral("leaderlessUs"), static_cast<qint64>(s.leaderless.count())},
                           {QStringLiteral("unavailableUs"), s.unavailable ? QJsonValue(static_cast<qint64>(s.unavailable->total.count())) : QJsonValue()},
-                          {QStringLiteral("outages"), run.knowsOutages() ? QJsonValue(outages) : QJsonValue()},
+                          {QStringLiteral("outages"), run.knowsOutages() ? QJsonValue(outagesAsJson(run)) : QJsonValue()},
+                          {QStringLiteral("costs"), run.knowsOutages() ? QJsonValue(costsAsJson(run)) : QJsonValue()},
                           {QStringLiteral("committed"), static_cast<qint64>(s.committed)},
                           {QStringLiteral("committedPerSecond"), s.committedPerSecond()},
                           {QStringLiteral("commitLatency"), asJson(s.commitLatency)},

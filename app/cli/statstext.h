@@ -9,8 +9,6 @@
 
 namespace cli {
 
-// One line for each of the longest outages, in the order of their times.
-QStringList outageLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount);
 QString toText(const raft::index::RunIndex& run);
 QString toJson(const raft::index::RunIndex& run);
 

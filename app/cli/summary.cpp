@@ -3,7 +3,7 @@
 
 #include "app/cli/tr.h"
 #include "app/cli/banner.h"
-#include "app/cli/statstext.h"
+#include "app/cli/coststext.h"
 #include "raftcore/analysis/index/indexer.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/outagewords.h"
@@ -29,7 +29,7 @@ void tellVerdict(Terminal& terminal, const raft::trace::ClusterState& state, std
 
 void tellOutages(Terminal& terminal, const raft::trace::TraceStore& run, raft::Time now)
 {
-    constexpr std::size_t maxListed = 5; // `trace stats` lists them all.
+    constexpr std::size_t maxListed = 5, maxRows = 20; // `trace stats` lists them all.
     raft::index::Indexer indexer(run.header());
     indexer.catchUp(run);
     // A run without a leader has no outage by definition, which would read as good news.
@@ -38,12 +38,8 @@ void tellOutages(Terminal& terminal, const raft::trace::TraceStore& run, raft::T
     terminal.line(ui::why::outageTotals(indexer.index().timeline().outages(), now).capitalized());
     for (const QString& line : outageLines(indexer.index(), now, maxListed))
         terminal.line(line);
-    const raft::index::Statistics all = indexer.index().statistics();
-    std::uint64_t failed = all.refused + all.unknown;
-    for (const raft::index::Outage& outage : indexer.index().timeline().outages())
-        failed -= outage.requests.rejected + outage.requests.timedOut + outage.requests.unknown;
-    if (failed > 0)
-        terminal.line(Tr::tr("Requests that failed without an outage: %1 of %2").arg(ui::text::of(failed), ui::text::of(all.requests)));
+    for (const QString& line : costLines(indexer.index(), now, maxRows))
+        terminal.line(line);
 }
 
 QString leaderText(const raft::trace::ClusterState& state)

@@ -19,7 +19,7 @@ class Indexer::Pass {
 public:
     Pass(const Header& header, Annotator annotator)
         : m_annotator(std::move(annotator))
-        , m_service(header, m_timeline, m_timeline.m_outages, clusterForService())
+        , m_service(header, m_timeline, m_timeline.m_service, clusterForService())
     {
         m_index.m_header = std::make_shared<const Header>(header);
         m_counted.rulesOff = header.rulesOff;
@@ -51,8 +51,11 @@ public:
         if (isNews)
             extendTimeline(event);
         visitSealed([&](const auto& body) { take(event, body); }, event.body);
-        if ((isNews || std::holds_alternative<EntryAppended>(event.body)) && m_index.knowsOutages())
-            m_service.take(event, m_milestone, m_counted.unanswered);
+        if ((isNews || std::holds_alternative<EntryAppended>(event.body)) && m_index.knowsOutages()) {
+            if (m_row != noRow)
+                m_timeline.followLog(event, m_row);
+            m_service.take(event, m_milestone);
+        }
     }
 
 private:
@@ -61,8 +64,8 @@ private:
     static constexpr std::uint32_t unlisted = UINT32_MAX;
 
     struct Node {
-        std::optional<Term> transferredIn;              // the term of an election that the leader asked for
-        std::deque<ServiceWatch::Appended> uncommitted; // while it leads
+        std::optional<Term> transferredIn;           // the term of an election that the leader asked for
+        std::deque<WaitWatch::Appended> uncommitted; // while it leads
         std::deque<std::pair<WriteToken, Time>> writes;
         Index commit; // its highest so far, because a restart forgets the index but keeps the entries
         std::uint32_t lastArrived = unlisted;
@@ -70,9 +73,10 @@ private:
     };
     struct Asked {
         Time at{};
-        std::optional<ReadMode> mode;
+        std::optional<ReadMode> mode{};
         ClientOp op = ClientOp::Append;
-        std::uint64_t waitsSince = 0; // an event; 0 = its latest attempt has a reply
+        Time sent{}, due{}; // of its latest attempt
+        bool isOpen = false;
     };
     struct Route {
         std::size_t from = 0, to = 0;
@@ -117,19 +121,19 @@ private:
                 m_nodes[row].rules.set(*rule, isOn);
         }
     }
-    Judge judgeAt(Time time) const
+    Judge judgeAt(Time time, Timeline::FailingDisks disks = Timeline::FailingDisks::DoNotCount) const
     {
-        return m_timeline.judgeAt(time, [this](std::size_t row) { return m_nodes[row].rules; });
+        return m_timeline.judgeAt(time, [this](std::size_t row) { return m_nodes[row].rules; }, disks);
     }
-    ServiceWatch::Cluster clusterForService()
+    WaitWatch::Cluster clusterForService()
     {
-        return {[this] { return judgeAt(m_now); },
-                [this](const NodeId& id) -> const Configuration& {
-                    return m_timeline.m_facts[rowOf(id)].configuration;
-                },
+        return {[this] { return judgeAt(m_now, Timeline::FailingDisks::Count); },
                 [this](const NodeId& id) {
-                    const auto& open = m_nodes[rowOf(id)].uncommitted;
-                    return open.empty() ? std::nullopt : std::optional(open.front());
+                    const std::size_t row = rowOf(id);
+                    const Timeline::Facts& facts = m_timeline.m_facts[row];
+                    const auto& open = m_nodes[row].uncommitted;
+                    return WaitWatch::Node{facts.term, &facts.configuration, facts.endOfLog,
+                                           open.empty() ? std::nullopt : std::optional(open.front())};
                 }};
     }
     void startPacketRule(Time time)
@@ -138,7 +142,7 @@ private:
         m_timeline.updateCommitter(time, judgeAt(time));
         m_service.forgetLinks();
         if (m_index.knowsOutages())
-            m_service.update(m_counted.unanswered);
+            m_service.update();
     }
     std::size_t votesNeeded()
     {
@@ -443,18 +447,29 @@ private:
     void count(const RuleSwitched& rule) { noteRule(rule, m_counted.rulesOff); }
 
     // ---------------------------------------------------------------- clients
+    void markAttempt(Asked& asked, AttemptMark::What what)
+    {
+        const bool wasOpen = std::exchange(asked.isOpen, what == AttemptMark::What::Sent);
+        m_timeline.m_attempts.push_back({m_counted.events, m_now, asked.sent, asked.due, what, wasOpen});
+    }
+    static AttemptMark::What endOf(const Responded& response)
+    {
+        using enum AttemptMark::What;
+        if (response.outcome != Outcome::Unknown)
+            return response.outcome == Outcome::Ok ? Accepted : Rejected;
+        return response.why && std::holds_alternative<why::TimedOut>(*response.why) ? TimedOut : Unknown;
+    }
     void count(const Requested& request)
     {
         ++m_counted.requests;
         const Asked first{m_now, request.mode, request.op};
         Asked& asked = m_asked.try_emplace({request.client, request.serial}, first).first->second;
-        if (asked.waitsSince == 0) {
-            asked.waitsSince = m_counted.events;
-            ++m_counted.unanswered;
-            m_service.tracker().requested();
-        } else {
-            ++m_counted.superseded;
-        }
+        ++(asked.isOpen ? m_counted.superseded : m_counted.unanswered);
+        if (asked.isOpen)
+            markAttempt(asked, AttemptMark::What::Retried);
+        asked.sent = m_now;
+        asked.due = m_now + m_service.tracker().usualWay();
+        markAttempt(asked, AttemptMark::What::Sent);
         std::uint64_t& newest = m_newest[request.client];
         m_counted.retries += request.serial <= newest ? 1U : 0U;
         newest = std::max(newest, request.serial);
@@ -462,18 +477,15 @@ private:
     void count(const Responded& response)
     {
         auto open = m_asked.extract({response.client, response.serial});
-        if (open) {
-            const bool isTimeout = response.why && std::holds_alternative<why::TimedOut>(*response.why);
-            m_timeline.m_replies.push_back({m_counted.events, m_now - open.mapped().at, m_now,
-                                            response.outcome, open.mapped().op, isTimeout});
-        }
-        if (open && open.mapped().waitsSince != 0) {
+        if (open)
+            m_timeline.m_replies.push_back(
+                {m_counted.events, m_now - open.mapped().at, m_now, response.outcome, open.mapped().op});
+        if (open && open.mapped().isOpen)
             --m_counted.unanswered;
-            m_service.tracker().answered(std::exchange(open.mapped().waitsSince, 0),
-                                         m_timeline.m_replies.back());
-        } else {
+        else
             ++m_counted.extraReplies;
-        }
+        Asked unseen{.sent = m_now, .due = m_now};
+        markAttempt(open ? open.mapped() : unseen, endOf(response));
         if (response.outcome == Outcome::Unknown) { // the client may retry it
             m_asked.insert(std::move(open));
             ++m_counted.unknown;
@@ -484,6 +496,7 @@ private:
             return;
         const Asked& asked = open.mapped();
         m_samples.requests.add(m_now, m_now - asked.at);
+        m_service.tracker().accepted(m_now - asked.at);
         m_counted.sessionsOpened += asked.op == ClientOp::Register ? 1U : 0U;
         m_counted.sessionsClosed += asked.op == ClientOp::Close ? 1U : 0U;
         if (asked.mode)

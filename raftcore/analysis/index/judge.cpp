@@ -373,10 +373,33 @@ std::optional<Time> Judge::stepsDownBy(const NodeState& leader, const ClusterSta
 
 Ruling Judge::canWin(const NodeState& node) const
 {
-    const NodeObstacle own = worstOf(
-        {votesFor(node.id, node.id), obstacleIf(!mayStartElection(node), node.id, Obstacle::NotMember)});
-    return decide(own, node.configuration, neededToWin(m_nodes(node.id).rules),
-                  [&](const NodeId& voter) { return votesFor(voter, node.id); });
+    Ruling ruling = canWin(node.id, node.configuration);
+    if (!mayStartElection(node)) {
+        ruling.own = worstOf({ruling.own, {node.id, Obstacle::NotMember}});
+        ruling.verdict = Ruling::No;
+    }
+    return ruling;
+}
+
+Ruling Judge::canWin(const NodeId& node, const Configuration& configuration) const
+{
+    return decide(votesFor(node, node), configuration, neededToWin(m_nodes(node).rules),
+                  [&](const NodeId& voter) { return votesFor(voter, node); });
+}
+
+// The winner's term is newer than any that a voter has now.
+Ruling Judge::canCommitOnceElected(const NodeId& node, const Configuration& configuration) const
+{
+    Term highest = m_nodes(node).term;
+    for (const NodeId& member : configuration.members())
+        highest = std::max(highest, m_nodes(member).term);
+    Judge later = *this;
+    later.m_nodes = [&](const NodeId& asked) {
+        Node found = m_nodes(asked);
+        found.term = asked == node ? highest.next() : found.term;
+        return found;
+    };
+    return later.canCommit(node, configuration);
 }
 
 bool Judge::canWinItsElection(const NodeState& node) const
@@ -413,16 +436,9 @@ Ruling::Verdict Judge::survivesLossOf(const std::vector<NodeId>& lost, const Clu
         const NodeState& node = *state.node(id);
         if (best == Ruling::Yes || !count(id, node.configuration, isLeft).isEnough())
             continue;
-        // The winner's term is newer than any that a voter has now.
-        Judge later = rest;
-        later.m_nodes = [&](const NodeId& asked) {
-            Node found = rest.m_nodes(asked);
-            found.term = asked == id ? state.highestTerm.next() : found.term;
-            return found;
-        };
         Ruling::Verdict verdict = rest.canWin(node).verdict;
         if (verdict < best)
-            verdict = std::max(verdict, later.canCommit(id, node.configuration).verdict);
+            verdict = std::max(verdict, rest.canCommitOnceElected(id, node.configuration).verdict);
         // A leader that cannot commit keeps its followers from an election, unless CheckQuorum ends that.
         const auto holdsItBack = [&](const NodeId& other) {
             const NodeState& leader = *state.node(other);

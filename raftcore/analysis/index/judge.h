@@ -110,6 +110,9 @@ public:
 
     // Whether a node wins if it alone starts an election in a new term, once no voter hears a leader.
     [[nodiscard]] Ruling canWin(const trace::NodeState& node) const;
+    [[nodiscard]] Ruling canWin(const NodeId& node,
+                                const Configuration& configuration) const; // if it starts one
+    [[nodiscard]] Ruling canCommitOnceElected(const NodeId& node, const Configuration& configuration) const;
     // A candidate that has lost stays a candidate until its next timeout, so its role alone says nothing.
     [[nodiscard]] bool canWinItsElection(const trace::NodeState& node) const;
 

@@ -2,6 +2,8 @@
 #include "raftcore/analysis/index/outage.h"
 
 #include <algorithm>
+#include <array>
+#include <span>
 
 namespace raft::index {
 
@@ -12,7 +14,35 @@ Duration timeWithin(const Outage& outage, Time from, Time to)
     return std::max(Duration(), std::min(outage.until.value_or(to), to) - std::max(outage.from, from));
 }
 
+std::span<const Outage> overlapping(const Outages& outages, Time from, Time to)
+{
+    const auto first = std::ranges::partition_point(
+        outages, [from](const Outage& each) { return each.until && *each.until <= from; });
+    return {first, std::ranges::upper_bound(first, outages.end(), to, {}, &Outage::from)};
+}
+
 } // namespace
+
+bool Wait::isSame(const Wait& other) const
+{
+    if (kind != other.kind || term != other.term)
+        return false;
+    return kind == Kind::Election || kind == Kind::Timeout || kind == Kind::Repair
+        || std::tie(peer, disks, links) == std::tie(other.peer, other.disks, other.links);
+}
+
+std::string_view toString(Wait::Kind kind)
+{
+    constexpr std::array names{"no-majority", "timeout", "election", "transfer", "repair", "commit"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+std::string_view toString(LeaderLoss::How how)
+{
+    constexpr std::array names{"crashed",      "paused",  "cut-off", "lost-voters",
+                               "stepped-down", "removed", "deposed", "handed-over"};
+    return names.at(static_cast<std::size_t>(how));
+}
 
 Duration Outage::length(Time now) const
 {
@@ -29,15 +59,16 @@ const Outage* outageAt(const Outages& outages, Time time)
 
 const Outage* longestOutage(const Outages& outages, Time from, Time to)
 {
+    const std::span some = overlapping(outages, from, to);
     const auto within = [&](const Outage& each) { return timeWithin(each, from, to); };
-    const auto found = std::ranges::max_element(outages, {}, within);
-    return found != outages.end() && within(*found) > Duration() ? &*found : nullptr;
+    const auto found = std::ranges::max_element(some, {}, within);
+    return found != some.end() && within(*found) > Duration() ? &*found : nullptr;
 }
 
 Duration timeInOutages(const Outages& outages, Time from, Time to)
 {
     Duration total{};
-    for (const Outage& each : outages)
+    for (const Outage& each : overlapping(outages, from, to))
         total += timeWithin(each, from, to);
     return total;
 }

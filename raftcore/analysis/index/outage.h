@@ -17,14 +17,54 @@ struct Trigger {
     friend bool operator==(const Trigger&, const Trigger&) = default;
 };
 
-// What became of the requests that failed during an outage or waited for its end.
-struct AffectedRequests {
-    std::uint64_t delayed = 0; // accepted after it
-    std::uint64_t rejected = 0, timedOut = 0;
-    std::uint64_t unknown = 0; // for another reason than a timeout, such as a crash of their node
-    std::uint64_t unanswered = 0;
-    friend bool operator==(const AffectedRequests&, const AffectedRequests&) = default;
+// What a blocked cluster waits for, until the next wait begins.
+struct Wait {
+    enum class Kind : std::uint8_t {
+        NoMajority, // a repair, because no node can win and then commit
+        Timeout,    // a node that can win, to time out
+        Election,   // the pre-votes and votes of one term
+        Transfer,   // the handover of the leadership
+        Repair,     // the leader, to find and send the entries that a needed follower lacks
+        Commit      // disks and links
+    };
+    Time from{};
+    std::uint64_t event = 0;
+    Kind kind = Kind::NoMajority;
+    Term term{}; // of the election or the leader
+    NodeId
+        node{}; // the first candidate, or the leader. In a timeout, a leader whose heartbeats hold the timers back.
+    // The target of a transfer, a follower that lacks entries, or the latest voter that denied a pre-vote although
+    // the candidate's log was good enough.
+    NodeId peer{};
+    std::vector<NodeId> disks{},
+        links{}; // The commit needs one of these nodes, and a fault slows its disk or link.
+
+    [[nodiscard]] bool isSame(const Wait& other) const; // The other one only continues it.
+    friend bool operator==(const Wait&, const Wait&) = default;
 };
+std::string_view toString(Wait::Kind kind); // "no-majority", "timeout", …
+
+struct LeaderLoss {
+    enum class How : std::uint8_t {
+        Crashed,
+        Paused,
+        CutOff,
+        LostVoters, // Too many of them are down or paused, or their disks are stalled.
+        SteppedDown,
+        Removed,
+        Deposed,
+        HandedOver
+    };
+    How how = How::Crashed;
+    Time at{};
+    std::uint64_t event = 0;
+    NodeId leader;
+    Term term;
+    NodeId by{}; // the node that began the higher term, or the target of the transfer
+    Term higherTerm{};
+    friend bool operator==(const LeaderLoss&, const LeaderLoss&) = default;
+};
+std::string_view toString(LeaderLoss::How how); // "crashed", "cut-off", …
 
 struct ElectionStep {
     Time at{};
@@ -43,9 +83,9 @@ struct Outage {
     bool endsWithCommit = false;        // Otherwise it ends because a leader can commit and no write waits.
     Trigger trigger{};
     std::vector<std::size_t> faults{}; // all that were active during it; into Timeline::faults()
-    AffectedRequests requests{};
+    std::vector<LeaderLoss> losses{}; // of its first leader, and of those that won during it and did not last
 
-    // The phases of its election. Nodes that are cut off from a connected majority take no part in it.
+    // Nodes that are cut off from a connected majority take no part in its elections.
     std::optional<ElectionStep> noticed{}; // the first election timeout
     std::vector<Term> failedTerms{};       // ascending; Leadership::elections() tells why they failed
     std::optional<ElectionStep> won{};     // the last election that was won
@@ -55,6 +95,11 @@ struct Outage {
     friend bool operator==(const Outage&, const Outage&) = default;
 };
 using Outages = std::vector<Outage>; // They are in order, and do not overlap.
+
+struct OutageRecord {
+    Outages outages;
+    std::vector<Wait> waits; // They cover at least the outages. phasesOf() reads them.
+};
 
 const Outage* outageAt(const Outages& outages, Time time); // or null
 // The one that has the most time within a period, or null. Of equal ones, it is the first.

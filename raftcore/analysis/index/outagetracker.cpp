@@ -2,8 +2,6 @@
 #include "raftcore/analysis/index/outagetracker.h"
 
 #include <algorithm>
-#include <cassert>
-#include <span>
 
 namespace raft::index {
 
@@ -14,14 +12,6 @@ constexpr int roundsOfUsualWrite = 2;
 // A node that a heal or a command has stirred up starts its election within one timeout, and the leader learns of it
 // within another.
 constexpr int timeoutsUntilEffect = 2;
-
-void countFailure(AffectedRequests& requests, const ReplyMark& reply)
-{
-    if (reply.outcome == trace::Outcome::Refused)
-        ++requests.rejected;
-    else if (reply.outcome == trace::Outcome::Unknown)
-        ++(reply.isTimeout ? requests.timedOut : requests.unknown);
-}
 
 void addFailedTerm(Outage& outage, Term term)
 {
@@ -85,35 +75,58 @@ void OutageTracker::committed(Duration took)
     if (took <= m_service.limit) // A write that sat out an outage does not show how long writes usually take.
         m_lastCommitTook = took;
     end(true);
-    std::erase_if(m_failures, [this](const auto& each) { return each.second.at < m_now; });
     m_ended.reset();
 }
 
-void OutageTracker::requested()
+void OutageTracker::accepted(Duration took)
 {
-    if (m_stretch && m_stretch->isListed)
-        ++m_outages->back().requests.unanswered;
+    if (took <= m_service.limit)
+        m_lastRequestTook = took;
 }
 
-void OutageTracker::answered(std::uint64_t request, const ReplyMark& reply)
+Duration OutageTracker::usualWay() const
 {
-    if (reply.outcome != trace::Outcome::Ok)
-        m_failures.emplace_back(request, reply);
-    const auto met = std::ranges::partition_point(
-        *m_outages, [request](const Outage& each) { return each.until && each.ended <= request; });
-    if (met == m_outages->end())
-        return;
-    assert(met->requests.unanswered > 0);
-    --met->requests.unanswered;
-    countFailure(met->requests, reply);
-    if (met->until && reply.outcome == trace::Outcome::Ok)
-        ++met->requests.delayed;
+    return roundsOfUsualWrite * std::max(m_lastCommitTook, m_lastRequestTook);
+}
+
+// Of several waits at one instant, the last one counts.
+void OutageTracker::waitFor(Wait wait)
+{
+    if (wait.kind == Wait::Kind::Election && m_timeline->leadership().elections().contains(wait.term))
+        campaigned(wait.term); // The term that deposed the leader began before the outage.
+    if (!m_waits->empty() && m_waits->back().from == m_now)
+        m_waits->pop_back();
+    if (!m_waits->empty()) {
+        wait.from = m_waits->back().from;
+        wait.event = m_waits->back().event;
+        if (wait == m_waits->back())
+            return;
+    }
+    wait.from = m_now;
+    wait.event = m_event;
+    m_waits->push_back(std::move(wait));
+}
+
+bool OutageTracker::awaitsLoss(Term term)
+{
+    const std::vector<LeaderLoss>& losses = current()->losses;
+    return losses.empty() || losses.back().term != term || losses.back().at == m_now;
+}
+
+void OutageTracker::lostLeader(LeaderLoss loss)
+{
+    loss.at = m_now;
+    loss.event = m_event;
+    std::vector<LeaderLoss>& losses = current()->losses;
+    if (!losses.empty() && losses.back().term == loss.term)
+        losses.pop_back();
+    losses.push_back(loss);
 }
 
 void OutageTracker::update(const Service& service)
 {
     m_service = service;
-    if (service.canCommit && !service.hasWaitingWrite) {
+    if (!service.isBlocked()) {
         end(false);
         return;
     }
@@ -123,6 +136,11 @@ void OutageTracker::update(const Service& service)
             list(resumed, m_outages->back().from, m_outages->back().began);
     }
     m_ended.reset();
+    if (!m_stretch) { // The waits since the last outage were part of none.
+        const Time over = m_outages->empty() ? Time::min() : m_outages->back().until.value_or(m_now);
+        while (!m_waits->empty() && m_waits->back().from > over)
+            m_waits->pop_back();
+    }
     Stretch& stretch = m_stretch ? *m_stretch : m_stretch.emplace(Stretch{m_now, m_now, m_event});
     if (!service.canCommit) {
         if (!stretch.isListed)
@@ -159,21 +177,14 @@ void OutageTracker::list(Stretch& stretch, Time from, std::uint64_t began)
         outage.noticed.reset();
 
     outage.faults.clear();
-    const std::vector<FaultSpan>& faults = m_timeline->faults();
-    for (std::size_t i = 0; i < faults.size(); ++i) {
-        if (faults[i].to.value_or(Time::max()) > from || faults[i].from >= from)
-            outage.faults.push_back(i);
+    for (const std::size_t position : m_timeline->actions().healedIn(from, Time::max())) {
+        if (const FaultSpan& fault = m_timeline->faults()[position]; fault.to > from || fault.from >= from)
+            outage.faults.push_back(position);
     }
+    for (const auto& [id, position] : m_timeline->actions().acting())
+        outage.faults.push_back(position);
+    std::ranges::sort(outage.faults);
     outage.trigger = triggerOf(outage);
-
-    outage.requests = {.unanswered = m_service.unanswered};
-    const std::span earlier = std::span(*m_outages).first(m_outages->size() - 1);
-    for (const Outage& each : earlier)
-        outage.requests.unanswered -= each.requests.unanswered;
-    for (const auto& [request, reply] : m_failures) {
-        if (reply.at >= from && (earlier.empty() || earlier.back().ended <= request))
-            countFailure(outage.requests, reply);
-    }
 }
 
 void OutageTracker::end(bool isByCommit)

@@ -16,12 +16,17 @@ public:
     struct Service { // after an event
         bool canCommit = false;
         bool hasWaitingWrite = false;
-        Duration limit{};             // the longest election timeout
-        std::uint64_t unanswered = 0; // requests of any kind, at any node
+        Duration limit{}; // the longest election timeout
+
+        [[nodiscard]] bool isBlocked() const { return !canCommit || hasWaitingWrite; }
     };
 
-    // It writes into `outages`, which are those of the timeline.
-    OutageTracker(const Timeline& timeline, Outages& outages) : m_timeline(&timeline), m_outages(&outages) { }
+    // It writes into `record`, which is that of the timeline.
+    OutageTracker(const Timeline& timeline, OutageRecord& record)
+        : m_timeline(&timeline)
+        , m_outages(&record.outages)
+        , m_waits(&record.waits)
+    { }
 
     // The indexer calls advance() before each event, then says what the event does, and then calls update().
     void advance(Time now, std::uint64_t event)
@@ -36,9 +41,15 @@ public:
     void campaigned(Term term);
     void elected(const NodeId& node, Term term);
     void committed(Duration took);
-    void requested();
-    void answered(std::uint64_t request, const ReplyMark& reply); // the event since which it has waited
     void update(const Service& service);
+    // These follow update() while the cluster is blocked.
+    void waitFor(Wait wait);
+    [[nodiscard]] bool awaitsLoss(
+        Term term); // A leader is lost once, as things stand at the end of that instant.
+    void lostLeader(LeaderLoss loss);
+
+    void accepted(Duration took);            // a request
+    [[nodiscard]] Duration usualWay() const; // No request takes longer while the cluster stays as it is.
 
 private:
     struct Stretch {
@@ -49,7 +60,7 @@ private:
         bool isStruck = false;
         bool isOverdue = false;
         bool isListed = false; // It is the last of the outages.
-        Outage unlisted{};     // collects its election until it is listed
+        Outage unlisted{};     // collects its elections until it is listed
     };
 
     [[nodiscard]] Outage* current();
@@ -60,6 +71,7 @@ private:
 
     const Timeline* m_timeline;
     Outages* m_outages;
+    std::vector<Wait>* m_waits;
     Time m_now{};
     std::uint64_t m_event = 0;
     Service m_service;
@@ -69,10 +81,8 @@ private:
     std::optional<Stretch> m_ended;
     Time m_endedAt{};
     Time m_due = Time::max();
-    Duration m_lastCommitTook{};
+    Duration m_lastCommitTook{}, m_lastRequestTook{};
     std::vector<Trigger> m_commands; // the triggers other than new faults
-    // The failed requests since the last commit, with their events. Each counts only for the first outage that it meets.
-    std::vector<std::pair<std::uint64_t, ReplyMark>> m_failures;
 };
 
 } // namespace raft::index

@@ -7,60 +7,58 @@ namespace raft::index {
 
 using namespace trace;
 
-ServiceWatch::ServiceWatch(const Header& header, const Timeline& timeline, Outages& outages, Cluster cluster)
+ServiceWatch::ServiceWatch(const Header& header, const Timeline& timeline, OutageRecord& record,
+                           WaitWatch::Cluster cluster)
     : m_timeline(&timeline)
-    , m_cluster(std::move(cluster))
-    , m_tracker(timeline, outages)
+    , m_waits(timeline, std::move(cluster))
+    , m_tracker(timeline, record)
     , m_seesWrites(header.knows(Known::Rules) && header.knows(Known::Commits))
     , m_limit(header.electionTimeoutMax)
 { }
 
-void ServiceWatch::forgetLinks()
-{
-    m_reaches.clear();
-    m_reachesMajority.clear();
-}
-
-void ServiceWatch::take(const Event& event, Milestone milestone, std::uint64_t unanswered)
+void ServiceWatch::take(const Event& event, Milestone milestone)
 {
     if (const auto* stopped = std::get_if<Stopped>(&event.body))
         m_isClosing = std::holds_alternative<why::Shutdown>(stopped->why);
     else if (EventClass{event.body.index()}.is<Started, FaultBegan, RoleChanged>())
         m_isClosing = false;
+    m_waits.take(event);
     takeChange(event);
     takeElection(event, milestone);
     if (m_seesWrites)
         takeWrite(event, milestone);
-    update(unanswered);
+    update();
 }
 
-void ServiceWatch::update(std::uint64_t unanswered)
+void ServiceWatch::update()
 {
     if (m_timeline->leadership().reigns().empty() || m_isClosing)
         return;
-    OutageTracker::Service service{.limit = m_limit, .unanswered = unanswered};
+    OutageTracker::Service service{.limit = m_limit};
+    const LeaderSpan& committer = m_timeline->committers().back();
+    NodeId writer;
     m_oldestUncommitted.reset();
-    if (const std::optional<NodeId>& leader = m_timeline->committers().back().leader) {
-        m_oldestUncommitted = m_cluster.oldestUncommitted(*leader);
-        service.canCommit = true;
-        service.hasWaitingWrite = m_seesWrites && (m_oldestUncommitted || hasRequestFor(*leader));
+    if (const std::optional<NodeId>& leader = committer.leader) {
+        m_oldestUncommitted = m_waits.node(*leader).oldestUncommitted;
+        writer = m_oldestUncommitted ? NodeId() : writerAt(*leader);
+        service.canCommit = !m_waits.isHandingOver(*leader);
+        service.hasWaitingWrite = m_seesWrites && (m_oldestUncommitted || !writer.isEmpty());
         if (const auto own = m_ownLimits.find(*leader); own != m_ownLimits.end())
             service.limit = own->second;
+        m_serving = committer;
     }
     m_tracker.update(service);
+    if (!service.isBlocked())
+        return;
+    m_tracker.waitFor(committer.leader ? m_waits.waitUnder(*committer.leader, writer)
+                                       : m_waits.waitWithoutLeader());
+    if (!service.canCommit && m_serving.leader && m_tracker.awaitsLoss(m_serving.term))
+        m_tracker.lostLeader(m_waits.lossOf(*m_serving.leader, m_serving.term));
 }
 
 void ServiceWatch::takeChange(const Event& event)
 {
     using Kind = Trigger::Kind;
-    if (EventClass{event.body.index()}
-            .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, FaultBegan, FaultHealed,
-                RuleSwitched>())
-        forgetLinks();
-    if (const auto* role = std::get_if<RoleChanged>(&event.body);
-        role != nullptr && (role->from == Role::Learner || role->to == Role::Learner))
-        forgetLinks();
-
     if (std::holds_alternative<FaultBegan>(event.body))
         m_tracker.changed(Kind::Fault);
     else if (std::holds_alternative<FaultHealed>(event.body))
@@ -96,7 +94,8 @@ void ServiceWatch::takeElection(const Event& event, Milestone milestone)
     }
     const bool isCandidacy = milestone == Milestone::Election;
     const bool isPreVote = role != nullptr && role->to == Role::PreCandidate;
-    if ((!isCandidacy && !isPreVote) || !m_timeline->find(event.node) || !takesPartInElections(event.node))
+    if ((!isCandidacy && !isPreVote) || !m_timeline->find(event.node)
+        || !m_waits.takesPartInElections(event.node))
         return;
     const Term term = role != nullptr ? role->term : m_timeline->elections().back().term;
     if (role == nullptr
@@ -128,37 +127,12 @@ void ServiceWatch::takeWrite(const Event& event, Milestone milestone)
     }
 }
 
-bool ServiceWatch::reaches(const NodeId& node, const NodeId& member)
+NodeId ServiceWatch::writerAt(const NodeId& leader)
 {
-    const auto [ruling, isNew] = m_reaches.try_emplace({node, member});
-    if (isNew)
-        ruling->second =
-            m_cluster.configurationOf(node).isMember(member) && m_cluster.judge().reaches(node, member);
-    return ruling->second;
-}
-
-bool ServiceWatch::hasRequestFor(const NodeId& leader)
-{
-    return std::ranges::any_of(m_requests, [&](const auto& ofNode) {
-        return !ofNode.second.empty() && reaches(leader, ofNode.first);
+    const auto found = std::ranges::find_if(m_requests, [&](const auto& ofNode) {
+        return !ofNode.second.empty() && m_waits.reaches(leader, ofNode.first);
     });
-}
-
-bool ServiceWatch::takesPartInElections(const NodeId& node)
-{
-    const auto reachesMajority = [this](const NodeId& id) {
-        const auto [ruling, isNew] = m_reachesMajority.try_emplace(id);
-        if (isNew) {
-            const Judge judge = m_cluster.judge();
-            const auto isReached = [&](const NodeId& voter) { return judge.reaches(id, voter); };
-            ruling->second = judge.acknowledges(id, id).isInTouch()
-                && judge.count(id, m_cluster.configurationOf(id), isReached).isEnough();
-        }
-        return ruling->second;
-    };
-    const auto connects = [&](const NodeId& id) { return reachesMajority(id) && reaches(id, node); };
-    return reachesMajority(node) || std::ranges::any_of(m_timeline->nodes(), connects, &NodeLife::id)
-        || std::ranges::none_of(m_timeline->nodes(), reachesMajority, &NodeLife::id);
+    return found != m_requests.end() ? found->first : NodeId();
 }
 
 } // namespace raft::index

@@ -4,7 +4,6 @@
 #include "raftcore/analysis/index/judge.h"
 
 #include <algorithm>
-#include <array>
 
 namespace raft::index {
 
@@ -87,10 +86,10 @@ std::optional<ReplyMark> Timeline::slowestReply(std::uint64_t from, std::uint64_
 
 const FaultSpan* Timeline::fault(FaultId id, std::uint64_t n) const
 {
-    const auto found = std::find_if(m_faults.rbegin(), m_faults.rend(), [&](const FaultSpan& span) {
+    const auto found = std::find_if(faults().rbegin(), faults().rend(), [&](const FaultSpan& span) {
         return (span.id == id || (span.repeat && span.repeat->id == id)) && span.began <= n;
     });
-    return found == m_faults.rend() ? nullptr : &*found;
+    return found == faults().rend() ? nullptr : &*found;
 }
 
 std::size_t Timeline::spanAt(const NodeLife& node, Time time)
@@ -104,11 +103,8 @@ Milestone Timeline::apply(const Event& event, std::size_t row)
 {
     if (m_committers.empty())
         m_committers.push_back({event.t});
-    if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
-        begin(*began, event);
-    } else if (const auto* healed = std::get_if<FaultHealed>(&event.body)) {
-        heal(healed->id, event);
-    } else if (const auto* violated = std::get_if<Violated>(&event.body)) {
+    m_actions.observe(event);
+    if (const auto* violated = std::get_if<Violated>(&event.body)) {
         m_violations.push_back({event.t, event.n, violated->property, violated->assumption.has_value()});
     } else if (const auto* commit = std::get_if<CommitAdvanced>(&event.body);
                commit && commit->to > highestCommit()) {
@@ -125,7 +121,8 @@ Milestone Timeline::applyToNode(const Event& event, std::size_t row)
     Facts& facts = m_facts[row];
     Milestone milestone = Milestone::None;
     if (const auto* started = std::get_if<Started>(&event.body)) {
-        facts = {started->term, Role::Follower, true, false, facts.configuration};
+        facts = {started->term, Role::Follower,      true,
+                 false,         facts.configuration, {started->lastTerm, started->lastIndex}};
     } else if (std::holds_alternative<Stopped>(event.body)) {
         facts.up = false;
     } else if (std::holds_alternative<Paused>(event.body)) {
@@ -156,27 +153,47 @@ Milestone Timeline::applyToNode(const Event& event, std::size_t row)
     return milestone;
 }
 
-Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf) const
+// A truncation needs no case, because the entry that caused it is appended at once.
+void Timeline::followLog(const Event& event, std::size_t row)
+{
+    std::pair<Term, Index>& end = m_facts[row].endOfLog;
+    if (const auto* appended = std::get_if<EntryAppended>(&event.body);
+        appended != nullptr && appended->entry)
+        end = {appended->entry->term, appended->index};
+    else if (const auto* snapshot = std::get_if<SnapshotNoted>(&event.body);
+             snapshot != nullptr && snapshot->what == SnapshotNoted::What::Installed)
+        end = std::max(end, {snapshot->term, snapshot->index});
+}
+
+Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf, FailingDisks disks) const
 {
     const auto nodeOf = [this, rulesOf = std::move(rulesOf)](const NodeId& id) {
         const auto row = find(id);
         if (!row)
             return Judge::Node();
         const Facts& facts = m_facts[*row];
-        return Judge::Node{facts.term,    facts.up,
-                           facts.paused,  facts.role == Role::Learner && facts.configuration.isVoter(id),
-                           rulesOf(*row), facts.role};
+        return Judge::Node{.term = facts.term,
+                           .up = facts.up,
+                           .paused = facts.paused,
+                           .hasLostDisk = facts.role == Role::Learner && facts.configuration.isVoter(id),
+                           .rules = rulesOf(*row),
+                           .role = facts.role,
+                           .endOfLog = facts.endOfLog};
     };
-    std::vector<const Fault*> faults;
-    faults.reserve(m_acting.size());
-    for (const auto& [id, position] : m_acting)
-        faults.push_back(&m_faults[position].fault);
+    std::vector<const Fault*> acting;
+    for (const auto& [id, position] : m_actions.acting()) {
+        const Fault& what = faults()[position].fault;
+        if (disks == FailingDisks::Count
+            || !(std::holds_alternative<fault::FullDisk>(what)
+                 || std::holds_alternative<fault::BrokenDisk>(what)))
+            acting.push_back(&what);
+    }
     std::vector<NodeId> present;
     for (const NodeLife& life : m_nodes) {
         if (life.spans.back().standing != Standing::Absent)
             present.push_back(life.id);
     }
-    return {nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time)};
+    return {nodeOf, LinkFaults(std::move(acting), present, std::nullopt, time)};
 }
 
 void Timeline::updateCommitter(Time time, const Judge& judge)
@@ -197,30 +214,6 @@ void Timeline::updateCommitter(Time time, const Judge& judge)
 bool Timeline::isMember(std::size_t row) const
 {
     return !m_lastCommitter || m_facts[*m_lastCommitter].configuration.isMember(m_nodes[row].id);
-}
-
-void Timeline::begin(const FaultBegan& began, const Event& event)
-{
-    std::array<bool, mostLanes> taken{};
-    for (const auto& [id, index] : m_acting)
-        taken[static_cast<std::size_t>(m_faults[index].lane)] = true;
-    int lane = 0;
-    while (lane < mostLanes - 1 && taken[static_cast<std::size_t>(lane)])
-        ++lane;
-    heal(began.id, event); // the same id again replaces it
-    m_acting[began.id] = m_faults.size();
-    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0, began.repeat});
-    m_lanes = std::max(m_lanes, lane + 1);
-}
-
-void Timeline::heal(FaultId id, const Event& event)
-{
-    const auto acting = m_acting.find(id);
-    if (acting == m_acting.end())
-        return;
-    m_faults[acting->second].to = event.t;
-    m_faults[acting->second].healed = event.n;
-    m_acting.erase(acting);
 }
 
 } // namespace raft::index

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/actions.h"
 #include "raftcore/analysis/index/eventtable.h"
 #include "raftcore/analysis/index/leadership.h"
 #include "raftcore/analysis/index/outage.h"
@@ -39,18 +40,6 @@ struct NodeLife {
     std::vector<std::pair<std::uint64_t, Term>> terms{}; // each term, with the event that brought it
 };
 
-struct FaultSpan {
-    trace::FaultId id = 0;
-    trace::Fault fault;
-    Time from{};
-    std::optional<Time> to;              // none: it still acts
-    int lane = 0;                        // so that faults at the same time lie one under the other
-    std::uint64_t began = 0, healed = 0; // the events; 0 = not healed
-    std::optional<trace::Repeat> repeat{};
-
-    bool actsAt(std::uint64_t n) const { return began <= n && (healed == 0 || n < healed); }
-};
-
 struct ElectionMark {
     Time at{};
     NodeId node;
@@ -83,13 +72,24 @@ struct ReplyMark { // a request got its reply
     Time at{};
     trace::Outcome outcome = trace::Outcome::Ok;
     trace::ClientOp op = trace::ClientOp::Append;
-    bool isTimeout = false;
 };
 
-// The roles, elections, commits, faults and outages of a run.
+// One attempt of a request begins or ends.
+struct AttemptMark {
+    enum class What : std::uint8_t { Sent, Retried, Accepted, Rejected, TimedOut, Unknown };
+    std::uint64_t event = 0;
+    Time at{}, sent{};
+    Time due{}; // Until then it is on its usual way, and an action can catch it.
+    What what = What::Sent;
+    bool wasOpen = false; // It ends here. Otherwise it begins, or this is a second reply to it.
+
+    bool isFailure() const { return what >= What::Rejected; }
+};
+
+// The roles, elections, commits, actions, faults and outages of a run.
 class Timeline {
 public:
-    static constexpr int mostLanes = 8; // Further faults share the last lane.
+    static constexpr int mostLanes = Actions::mostLanes;
 
     const std::vector<NodeLife>& nodes() const { return m_nodes; } // a node's position here is its row
     std::optional<std::size_t> find(const NodeId& node) const;
@@ -109,12 +109,18 @@ public:
     const trace::SpilledList<ReplyMark>& replies() const { return m_replies; }
     // The slowest request that was accepted among these events.
     std::optional<ReplyMark> slowestReply(std::uint64_t from, std::uint64_t to) const;
-    const Outages& outages() const { return m_outages; } // empty unless RunIndex::knowsOutages()
+    const trace::SpilledList<AttemptMark>& attempts() const { return m_attempts; }
+    const Outages& outages() const { return m_service.outages; } // empty unless RunIndex::knowsOutages()
+    const std::vector<Wait>& waits() const { return m_service.waits; }
 
-    const std::vector<FaultSpan>& faults() const { return m_faults; } // in the order of their beginnings
+    const Actions& actions() const { return m_actions; }
+    const std::vector<FaultSpan>& faults() const
+    {
+        return m_actions.faults();
+    } // in the order of their beginnings
     // The latest one up to event n, or null. The id of a repetition finds its latest round.
     const FaultSpan* fault(trace::FaultId id, std::uint64_t n) const;
-    int lanes() const { return m_lanes; } // that the faults need; at most mostLanes
+    int lanes() const { return m_actions.lanes(); } // that the faults need; at most mostLanes
     const std::vector<ViolationMark>& violations() const { return m_violations; }
 
 private:
@@ -125,15 +131,16 @@ private:
         bool up = false;
         bool paused = false;
         Configuration configuration;
+        std::pair<Term, Index> endOfLog{};
     };
 
     void addNode(const NodeId& node, Standing standing, const Configuration& configuration);
     Milestone apply(const trace::Event& event, std::size_t row);
     Milestone applyToNode(const trace::Event& event, std::size_t row);
-    void begin(const trace::FaultBegan& began, const trace::Event& event);
-    void heal(trace::FaultId id, const trace::Event& event);
-    Judge judgeAt(Time time,
-                  std::function<RuleBook(std::size_t row)> rulesOf) const; // valid until the next event
+    void followLog(const trace::Event& event, std::size_t row);
+    // It is valid until a fault begins or ends. A full or broken disk does no harm until a write stops its node.
+    enum class FailingDisks : std::uint8_t { Count, DoNotCount };
+    Judge judgeAt(Time time, std::function<RuleBook(std::size_t row)> rulesOf, FailingDisks disks) const;
     void updateCommitter(Time time, const Judge& judge);
     bool isMember(std::size_t row) const; // according to the last leader that could commit
 
@@ -143,16 +150,15 @@ private:
     Leadership m_leadership;
     LeaderSpans m_committers;
     std::optional<std::size_t> m_lastCommitter;
-    std::vector<FaultSpan> m_faults;
-    std::map<trace::FaultId, std::size_t> m_acting; // into m_faults
+    Actions m_actions;
     std::vector<ElectionMark> m_elections;
     std::vector<ViolationMark> m_violations;
     trace::SpilledList<CommitMark> m_commits;
     trace::SpilledList<CommittedMark> m_committed;
     trace::SpilledList<ReplyMark> m_replies;
-    Outages m_outages;
+    trace::SpilledList<AttemptMark> m_attempts;
+    OutageRecord m_service;
     Term m_highestTerm;
-    int m_lanes = 1;
 };
 
 } // namespace raft::index

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/faultgroups.h"
 
 #include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/useraction.h"
 
 #include <algorithm>
 
@@ -49,6 +50,38 @@ void nameDataCenters(Fault& fault, const raft::trace::DataCenters& centers)
     }
 }
 
+// The nodes, if the faults differ in nothing else.
+NodeList targetsIfAlike(const std::vector<Fault>& faults)
+{
+    NodeList targets;
+    for (const Fault& fault : faults) {
+        const auto node = targetOf(fault);
+        if (!node || withTarget(faults.front(), *node) != fault)
+            return {};
+        targets.push_back(*node);
+    }
+    return targets;
+}
+
+Text wordsOf(const std::vector<Fault>& faults)
+{
+    const Fault& first = faults.front();
+    if (faults.size() == 1)
+        return Narrator::fault(first);
+    if (const NodeList targets = targetsIfAlike(faults); !targets.empty()) {
+        if (std::holds_alternative<raft::trace::fault::Down>(first))
+            return Narrator::tr("%1 are down", "two or more nodes").arg(text::nodesInShort(targets));
+        return Narrator::tr("%1, and the same goes for %2", "a fault, nodes")
+            .arg(Narrator::fault(first), text::nodesInShort(std::span(targets).subspan(1)));
+    }
+    if (faults.size() > 2)
+        return Narrator::tr("%1, and %2 more faults", "two or more")
+            .arg(Narrator::fault(first), faults.size() - 1);
+    const std::optional<Fault> both = inBothDirections(first, faults.back());
+    return both ? Narrator::fault(*both)
+                : Text("%1; %2").arg(Narrator::fault(first), Narrator::fault(faults.back()));
+}
+
 } // namespace
 
 std::optional<Fault> inBothDirections(const Fault& one, const Fault& other)
@@ -77,31 +110,35 @@ std::vector<FaultGroup> groupedByAction(const std::vector<raft::trace::ActiveFau
     return groups;
 }
 
+std::vector<Fault> withDataCenters(std::vector<Fault> faults, const raft::trace::DataCenters& centers)
+{
+    for (Fault& fault : faults)
+        nameDataCenters(fault, centers);
+    if (const NodeList targets = targetsIfAlike(faults); targets.size() > 1) {
+        if (const NodeList names = centers.inShort(targets); names.size() == 1)
+            return {withTarget(faults.front(), names.front())};
+    }
+    return faults;
+}
+
 Text wordsOfFaults(const FaultGroup& group, const raft::trace::DataCenters& centers)
 {
     std::vector<Fault> faults(group.size());
     std::ranges::transform(group, faults.begin(), &raft::trace::ActiveFault::fault);
-    NodeList targets;
-    for (Fault& fault : faults) {
-        nameDataCenters(fault, centers);
-        if (const auto node = targetOf(fault); node && withTarget(faults.front(), *node) == fault)
-            targets.push_back(*node);
-    }
-    const Fault& first = faults.front();
-    if (faults.size() == 1)
-        return Narrator::fault(first);
-    if (targets.size() == faults.size()) {
-        if (const NodeList names = centers.inShort(targets); names.size() == 1)
-            return Narrator::fault(withTarget(first, names.front()));
-        return Narrator::tr("%1, and the same goes for %2", "a fault, nodes")
-            .arg(Narrator::fault(first), text::nodesInShort(std::span(targets).subspan(1)));
-    }
-    if (faults.size() > 2)
-        return Narrator::tr("%1, and %2 more faults", "two or more")
-            .arg(Narrator::fault(first), faults.size() - 1);
-    const std::optional<Fault> both = inBothDirections(first, faults.back());
-    return both ? Narrator::fault(*both)
-                : Text("%1; %2").arg(Narrator::fault(first), Narrator::fault(faults.back()));
+    return wordsOf(withDataCenters(std::move(faults), centers));
+}
+
+Text nameOfAction(const raft::index::Action& action, std::size_t nodeCount)
+{
+    TextList parts;
+    if (nodeCount > 1 && targetsIfAlike(action.faults).size() == nodeCount)
+        parts.push_back(Narrator::fault(withTarget(action.faults.front(), NodeId("all"))));
+    else if (!action.faults.empty())
+        parts.push_back(wordsOf(withDataCenters(action.faults, *action.dataCenters)));
+    if (!action.commands.empty())
+        parts.push_back(wordsOfCommands(action.commands));
+    return parts.empty() ? Narrator::tr("no fault", "the time before the first one")
+                         : Text::join(parts, "; ");
 }
 
 } // namespace ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/actions.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/clusterstate.h"
 
@@ -17,5 +18,12 @@ std::vector<FaultGroup> groupedByAction(const std::vector<raft::trace::ActiveFau
 
 // "east is down", "S1 ↔ S2 cut", "the disk of S1 takes 8 s per write, and the same goes for S2 and S3"
 Text wordsOfFaults(const FaultGroup& group, const raft::trace::DataCenters& centers);
+
+// The same faults, but one fault for a whole data center, and its name instead of a list of its nodes.
+std::vector<raft::trace::Fault> withDataCenters(std::vector<raft::trace::Fault> faults,
+                                                const raft::trace::DataCenters& centers);
+
+// The one name of an action in Costs, the timeline and the charts: "europe is down", "transfer leadership to S2".
+Text nameOfAction(const raft::index::Action& action, std::size_t nodeCount);
 
 } // namespace ui

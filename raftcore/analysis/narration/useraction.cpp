@@ -93,7 +93,7 @@ bool stopsRepetition(const RecordedCommand& given, const raft::trace::TraceStore
     return latest && latest->id != id;
 }
 
-Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace::TraceStore& run)
+Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace::TraceStore* run)
 {
     const RecordedCommand& first = commands.front();
     if (const auto set = raft::ruleSetFromString(first.field<std::string>("ruleSet"))) {
@@ -107,16 +107,17 @@ Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace:
         return words;
     if (Text words = commands.size() > 1 ? wordsForEachNode(commands) : Text(); !words.isEmpty())
         return words;
-    if (std::ranges::all_of(commands,
-                            [&run](const RecordedCommand& given) { return stopsRepetition(given, run); }))
-        return deedOf(first.json, &run, first.event); // A flapping link has one for each direction.
-    constexpr std::size_t maxListed = 3;              // More would not fit under the picture or in a menu.
+    if (run != nullptr && std::ranges::all_of(commands, [run](const RecordedCommand& given) {
+            return stopsRepetition(given, *run);
+        }))
+        return deedOf(first.json, run, first.event); // A flapping link has one for each direction.
+    constexpr std::size_t maxListed = 3;             // More would not fit under the picture or in a menu.
     const std::size_t listed = commands.size() <= maxListed ? commands.size() : 1;
-    Text words = deedOf(first.json, &run, first.event);
+    Text words = deedOf(first.json, run, first.event);
     for (std::size_t i = 1; i < listed; ++i) {
         words = (i + 1 < listed ? Narrator::tr("%1, %2", "you do this, do that")
                                 : Narrator::tr("%1 and %2", "you do this and do that"))
-                    .arg(words, deedOf(commands[i].json, &run, commands[i].event));
+                    .arg(words, deedOf(commands[i].json, run, commands[i].event));
     }
     return listed == commands.size()
         ? words
@@ -171,7 +172,7 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
     return UserAction{first.event,
                       commands.back().event,
                       first.at,
-                      wordsOfAction(commands, run),
+                      wordsOfAction(commands, &run),
                       commands.size() > 1 || first.healedFaults > 1 || first.struckNodes.size() > 1
                           || first.repetition != 0 || stopsRepetition(first, run)
                           || !first.field<std::string>("ruleSet").empty(),
@@ -185,7 +186,15 @@ Text wordsOfRepetitions(const raft::trace::TraceStore& run, std::uint64_t comman
     std::erase_if(commands, [repetitions](const RecordedCommand& given) {
         return std::ranges::count(repetitions, given.repetition) == 0;
     });
-    return commands.empty() ? Text() : wordsOfAction(commands, run);
+    return commands.empty() ? Text() : wordsOfAction(commands, &run);
+}
+
+Text wordsOfCommands(std::span<const std::string> commands)
+{
+    std::vector<RecordedCommand> recorded;
+    for (const std::string& json : commands)
+        recorded.push_back({.json = json});
+    return wordsOfAction(recorded, nullptr);
 }
 
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run)

@@ -20,6 +20,8 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
 // The words of that action, for only those of its commands that began these repetitions. Empty if none did.
 Text wordsOfRepetitions(const raft::trace::TraceStore& run, std::uint64_t command,
                         std::span<const raft::trace::FaultId> repetitions);
+// The same words for commands in JSON that heal nothing.
+Text wordsOfCommands(std::span<const std::string> commands);
 // If the event is only one effect of a compound action, the first command of that action. Otherwise 0.
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run);
 

@@ -199,11 +199,11 @@ Account accountFor(const Question& question, const Evidence& evidence)
                    [&](const PacketRef& ref) { answerPacket(draft, ref.packet); },
                    [&](const LinkRef& ref) { answerLink(draft, ref); },
                    [&](const FaultRef& ref) {
-                       const auto found =
-                           std::ranges::find(evidence.state.faults, ref.fault, &ActiveFault::id);
-                       found != evidence.state.faults.end()
-                           ? answerFault(draft, *found)
-                           : draft.withholdVerdict(Tr::tr("This fault is not active at the playhead."));
+                       const raft::index::FaultSpan* span =
+                           evidence.run.timeline().fault(ref.fault, evidence.state.n);
+                       span != nullptr
+                           ? answerFault(draft, *span)
+                           : draft.withholdVerdict(Tr::tr("This fault begins after the playhead."));
                    }},
         question.about);
     return draft.finish();

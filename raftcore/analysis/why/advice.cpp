@@ -110,9 +110,10 @@ struct RemedyWriter {
     void operator()(const command::Tune& tune)
     {
         const RaftTuning& to = tune.tuning;
-        const Duration heartbeat = tune.only.size() == 1 ? to.heartbeatInterval : Duration();
-        others.push_back(Tr::tr("change to %1", "advice: timer settings")
-                             .arg(timerNames({heartbeat, to.electionTimeoutMin, to.electionTimeoutMax})));
+        const cluster::TimerChange change = tune.only.size() == 1
+            ? cluster::TimerChange{to.heartbeatInterval}
+            : cluster::TimerChange{{}, to.electionTimeoutMin, to.electionTimeoutMax};
+        others.push_back(Tr::tr("change to %1", "advice: timer settings").arg(timerNames(change)));
     }
     void operator()(const auto& /*neverAdvised*/) { }
 

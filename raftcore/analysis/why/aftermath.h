@@ -1,30 +1,38 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/costs.h"
 #include "raftcore/analysis/index/runindex.h"
-#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/phasewords.h"
 #include "raftcore/trace/clusterstate.h"
 
+// What the sentence under the picture says about outages and faults.
 namespace ui::why {
 
-// What a fault has cost, once that can be told: an outage that has ended, or a fault that has brought none.
+// An outage, or else the row of an action.
 struct Aftermath {
-    raft::Time at{};                               // from when on it is known
-    const raft::index::Outage* outage = nullptr;   // Exactly one of these two is set.
-    const raft::index::FaultSpan* fault = nullptr; // They point into the index.
+    raft::Time at{};                             // from when on it is told
+    const raft::index::Outage* outage = nullptr; // into the index
+    std::size_t action = 0;                      // that of its row
+    bool lasts = false;                          // The outage has not ended.
 };
 
 // A follower times out within one election timeout, and CheckQuorum deposes a leader within two.
 inline constexpr int timeoutsUntilVerdict = 2;
 
-// The latest one by `now`. There is none while an outage lasts, or while a newer fault awaits its verdict.
+// An outage that lasts, or else the latest outage of the present row. A row without one is told once it is clear that
+// none follows.
 std::optional<Aftermath> aftermathAt(const raft::index::RunIndex& run, const raft::trace::ClusterState& state,
                                      raft::Time now);
 
 struct AftermathWords {
     Text sentence, details;
+    std::vector<PhaseWords> bar{};
+    bool isInOrder = true; // Otherwise the bar has one part for each kind of phase.
 };
-AftermathWords aftermathWords(const Aftermath& aftermath, const raft::index::RunIndex& run,
-                              const raft::trace::ClusterState& state, raft::Time now);
+AftermathWords wordsOfOutage(const raft::index::Timeline& timeline, const raft::index::Outage& outage,
+                             raft::Time now);
+AftermathWords wordsOfRow(const raft::index::Timeline& timeline, const raft::index::Cost& cost,
+                          const raft::trace::ClusterState& state, raft::Time now);
 
 } // namespace ui::why

@@ -11,7 +11,8 @@ void answerNotRunning(Draft& draft, const raft::trace::NodeState& node);
 void answerTerm(Draft& draft, const raft::trace::NodeState& node);
 void answerNoVote(Draft& draft, const raft::trace::NodeState& node);
 
-void answerFault(Draft& draft, const raft::trace::ActiveFault& fault);
+// It begins with the row of the fault, which may have ended.
+void answerFault(Draft& draft, const raft::index::FaultSpan& fault);
 bool isWarning(const raft::trace::ActiveFault& fault,
                const raft::NodeId& node); // It gives a running node a warning sign.
 void answerWarning(Draft& draft, const raft::trace::NodeState& node);
@@ -26,8 +27,7 @@ void answerEvent(Draft& draft, const raft::trace::Event& event);
 void answerPacket(Draft& draft, raft::PacketId id);
 // As far as it has passed at the playhead. It also asks the Lab for its causes.
 void tellOutage(Draft& draft, const raft::index::Outage& outage);
-// How long writes took since then, as long as no other fault began or ended. Nothing is said without writes.
-void tellWriteTimes(Draft& draft, raft::Time since, bool onlyIfSlower);
+void tellLongestPart(Draft& draft, const raft::index::Outage& outage);
 void answerSpan(Draft& draft, const Span& span);
 
 } // namespace ui::why

@@ -22,6 +22,7 @@ namespace {
 
 constexpr std::size_t maxSuspects = 8; // Each takes a run of the Lab, or several.
 constexpr int timeoutsOfAftermath = 2; // A fault or command can still have an effect this long after it.
+constexpr int heartbeatsPerTimeout = 3;
 
 template <class... Kind>
 bool isAnyOf(const auto& variant)
@@ -34,24 +35,6 @@ cluster::Command commandAt(const Evidence& evidence, std::uint64_t n)
     const auto command =
         cluster::commandFromTrace(evidence.as<CommandGiven>(n).value_or(CommandGiven()).command);
     return command ? *command : cluster::Command(cluster::command::Note());
-}
-
-// The command that injected the fault of event n, if one did so in that instant.
-std::uint64_t injectionAt(const Evidence& evidence, std::uint64_t n)
-{
-    const std::uint64_t last = evidence.all<CommandGiven>().before(n);
-    return evidence.timeOf(last) == evidence.timeOf(n) && cluster::faultBegunBy(commandAt(evidence, last))
-        ? last
-        : 0;
-}
-
-// Whether an earlier fault leads to this one: it stops the node, or this is what is left of it.
-bool leadsTo(const FaultSpan& earlier, const FaultSpan& fault)
-{
-    if (isAnyOf<fault::Down>(fault.fault))
-        return targetOf(earlier.fault) == targetOf(fault.fault)
-            && isAnyOf<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot>(earlier.fault);
-    return !targetOf(earlier.fault) && earlier.healed < fault.began && earlier.to == fault.from;
 }
 
 // Any change can make a run take another course by chance. So a fault is tried only if it can hold up the nodes in question.
@@ -78,7 +61,7 @@ std::set<std::uint64_t> suspectedCommands(const Evidence& evidence, const Troubl
         if (span.began <= trouble.last && (span.healed == 0 || span.healed >= since)
             && canHoldUp(span.fault, trouble.symptom, evidence.state)
             && (!span.repeat || repeats.insert(span.repeat->id).second))
-            commands.insert(commandOf(evidence, span));
+            commands.insert(span.command);
     }
     evidence.each(evidence.all<CommandGiven>(), since, trouble.last, [&](const Event& event) {
         if (isAnyOf<command::Transfer, command::TimeOutNode, command::PinTimeout, command::ForgetLeader,
@@ -111,7 +94,6 @@ std::vector<Suspect> grouped(const Evidence& evidence, const std::set<std::uint6
 // Timers that leave too little room (§5.6), each with the value that would leave enough.
 std::vector<cluster::TimerChange> suspectedTimers(const Evidence& evidence)
 {
-    constexpr int heartbeatsPerTimeout = 3;
     const Header& header = evidence.store.header();
     RaftTuning tightest = evidence.state.tuning;
     for (const NodeState& node : evidence.state.nodes) {
@@ -138,12 +120,52 @@ std::vector<Suspect> suspectsOfViolation(const Evidence& evidence, std::uint64_t
     std::vector<Suspect> suspects;
     const auto assumption = evidence.as<Violated>(n)->assumption;
     const FaultSpan* span = assumption ? evidence.run.timeline().fault(*assumption, n) : nullptr;
-    if (const std::uint64_t command = span != nullptr ? commandOf(evidence, *span) : 0; command != 0)
+    if (const std::uint64_t command = span != nullptr ? span->command : 0; command != 0)
         suspects.push_back({{command}});
     for (const RuleInfo& info : allRules()) {
         if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0)
             suspects.push_back({{}, info.rule});
     }
+    return suspects;
+}
+
+// Shorter timeouts, as far as they leave room for a round of votes (§5.6). A node's own longer ones go first.
+std::vector<cluster::TimerChange> quickerTimers(const Evidence& evidence)
+{
+    const RaftTuning& usual = evidence.state.tuning;
+    std::vector<cluster::TimerChange> changes;
+    if (std::ranges::any_of(evidence.state.nodes, [&](const NodeState& node) {
+            return evidence.state.tuningOf(node.id).electionTimeoutMin > usual.electionTimeoutMin;
+        }))
+        changes.push_back({{}, usual.electionTimeoutMin, usual.electionTimeoutMax});
+    if (const Duration half = usual.electionTimeoutMin / 2; half > usualVoteTime(evidence)) {
+        const Duration heartbeat = half / heartbeatsPerTimeout;
+        changes.push_back({usual.heartbeatInterval > heartbeat ? heartbeat : Duration(), half,
+                           usual.electionTimeoutMax / 2});
+    }
+    return changes;
+}
+
+// The rules and timers that have a say in one kind of phase.
+std::vector<Suspect> suspectsOfPhase(const Evidence& evidence, const Trouble& trouble)
+{
+    using enum raft::index::Wait::Kind;
+    const raft::index::Wait::Kind phase = trouble.symptom.phase;
+    std::vector<Suspect> suspects;
+    for (const Rule rule : trouble.rules) {
+        if (std::ranges::any_of(evidence.state.nodes,
+                                [&](const NodeState& node) { return !isOn(evidence.state, rule, node.id); }))
+            suspects.push_back({{}, rule});
+    }
+    std::vector<cluster::TimerChange> timers;
+    if (phase == Election)
+        timers = suspectedTimers(evidence);
+    if (phase == Election || phase == Timeout || phase == Transfer)
+        std::ranges::copy(quickerTimers(evidence), std::back_inserter(timers));
+    if (phase == Commit) // A heartbeat is what sends a lost entry again.
+        timers.push_back({evidence.state.tuning.heartbeatInterval / 2});
+    for (const cluster::TimerChange& change : timers)
+        suspects.push_back({{}, {}, change});
     return suspects;
 }
 
@@ -153,6 +175,8 @@ std::vector<Suspect> suspectsOf(const Evidence& evidence, const Trouble& trouble
     const Symptom::Kind kind = trouble.symptom.kind;
     if (kind == Violation)
         return suspectsOfViolation(evidence, trouble.symptom.event);
+    if (kind == LongPhase)
+        return suspectsOfPhase(evidence, trouble);
     std::vector<Suspect> suspects = grouped(evidence, suspectedCommands(evidence, trouble, since));
     const bool isOfTimers =
         kind == NoLeader || kind == Deposed || kind == Unstable || kind == Unheard || kind == NoCommits;
@@ -220,23 +244,6 @@ std::vector<Claim> causesIn(const Proof& proof, const Symptom& symptom)
     return claims;
 }
 
-std::uint64_t commandOf(const Evidence& evidence, const FaultSpan& fault)
-{
-    const auto& spans = evidence.run.timeline().faults();
-    if (fault.repeat) {
-        const auto isRound = [&](const FaultSpan& span) {
-            return span.repeat && span.repeat->id == fault.repeat->id;
-        };
-        return injectionAt(evidence, std::ranges::find_if(spans, isRound)->began);
-    }
-    if (const std::uint64_t own = injectionAt(evidence, fault.began); own != 0)
-        return own;
-    const auto source = std::find_if(spans.rbegin(), spans.rend(), [&](const FaultSpan& span) {
-        return span.began < fault.began && leadsTo(span, fault);
-    });
-    return source != spans.rend() ? commandOf(evidence, *source) : 0;
-}
-
 Faults faultsBegunBy(const Evidence& evidence, const std::vector<std::uint64_t>& commands)
 {
     Faults faults;
@@ -244,7 +251,7 @@ Faults faultsBegunBy(const Evidence& evidence, const std::vector<std::uint64_t>&
     for (const std::uint64_t n : commands) {
         const auto asked = cluster::faultBegunBy(commandAt(evidence, n));
         for (auto span = std::ranges::upper_bound(spans, n, {}, &FaultSpan::began);
-             span != spans.end() && injectionAt(evidence, span->began) == n; ++span) {
+             span != spans.end() && span->command == n && span->from == evidence.timeOf(n); ++span) {
             if (span->fault.index() == asked->index()) // A wipe also stops its node.
                 faults.push_back(span->fault);
         }
@@ -315,10 +322,13 @@ Text changeWords(const Evidence& evidence, const Change& change)
 
 Text timerNames(const cluster::TimerChange& change)
 {
-    return change.heartbeat != Duration::zero()
-        ? Tr::tr("a heartbeat interval of %1").arg(text::duration(change.heartbeat))
-        : Tr::tr("an election timeout of %1 to %2")
-              .arg(text::duration(change.electionMin), text::duration(change.electionMax));
+    TextList names;
+    if (change.electionMin != Duration::zero())
+        names.push_back(Tr::tr("an election timeout of %1 to %2")
+                            .arg(text::duration(change.electionMin), text::duration(change.electionMax)));
+    if (change.heartbeat != Duration::zero())
+        names.push_back(Tr::tr("a heartbeat interval of %1").arg(text::duration(change.heartbeat)));
+    return Text::list(names);
 }
 
 } // namespace ui::why

@@ -19,8 +19,6 @@ struct Trouble {
 Hypothesis hypothesisFor(const Evidence& evidence, const Trouble& trouble);
 std::vector<Claim> causesIn(const Proof& proof, const Symptom& symptom); // at most two
 
-// The `command` event that is to blame for a fault, or 0 if there is none.
-std::uint64_t commandOf(const Evidence& evidence, const raft::index::FaultSpan& fault);
 Faults faultsBegunBy(const Evidence& evidence, const std::vector<std::uint64_t>& commands);
 
 Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& commands); // "the partition"

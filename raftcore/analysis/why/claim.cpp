@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/advice.h"
 #include "raftcore/analysis/why/causes.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/ownquorums.h"
 
@@ -86,6 +87,11 @@ struct ValueWriter {
                                                      : reliefWords(symptom);
     }
     Text operator()(const Remedies& remedies) const { return remedyWords(evidence, remedies); }
+    Text operator()(const Spent& parts) const { return listOf(parts); }
+    Text operator()(const raft::index::Cost& cost) const
+    {
+        return costSentence(evidence.run.timeline(), cost);
+    }
     Text operator()(const Text& words) const { return words; }
 };
 
@@ -106,7 +112,10 @@ Text sentenceOf(const Claim& claim, const Evidence& evidence)
     const auto opensSentence = [&](const NodeState& node) {
         return sentence.toStdString().starts_with(node.id.view());
     };
-    return std::ranges::any_of(evidence.state.nodes, opensSentence) ? sentence : sentence.capitalized();
+    return claim.first<raft::index::Cost>() != nullptr
+            || std::ranges::any_of(evidence.state.nodes, opensSentence)
+        ? sentence
+        : sentence.capitalized();
 }
 
 std::optional<Experiment> experimentOf(const Claim& claim, const Evidence& evidence)

@@ -547,16 +547,30 @@ inline const Fact<Duration, At> slowestReply{
 
 // ------------------------------------------------------------ outages, and what clients saw
 
-inline const Fact<Duration, Instant, Instant> outageLasted{
-    RAFT_TRANSLATE_NOOP("ui::why", "Nothing was committed for %1, from %2 to %3."), Blocks};
-inline const Fact<Instant> outageLasts{RAFT_TRANSLATE_NOOP("ui::why", "Nothing has been committed since %1."),
-                                       Blocks};
-inline const Fact<Duration, Instant> outageAhead{
-    RAFT_TRANSLATE_NOOP("ui::why", "Later in this run, nothing is committed for %1, from %2 on."), Blocks};
-inline const Fact<NodeId, Instant> officeEndsAhead{RAFT_TRANSLATE_NOOP("ui::why", "%1 stops leading at %2."),
-                                                   Blocks};
-inline const Fact<At> noOutageSince{RAFT_TRANSLATE_NOOP("ui::why", "There has been no outage since %1."),
-                                    Helps};
+inline const Fact<raft::index::Cost> actionCost{RAFT_TRANSLATE_NOOP("ui::why", "%1")};
+inline const Fact<Duration, Instant, Instant, Spent> outageLasted{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "Nothing was committed for %1, from %2 to %3, and the longest part was %4."),
+    Blocks};
+inline const Fact<Instant, Spent> outageLasts{
+    RAFT_TRANSLATE_NOOP("ui::why", "Nothing has been committed since %1, and the longest part so far is %2."),
+    Blocks};
+inline const Fact<Spent, Instant> restOfOutage{RAFT_TRANSLATE_NOOP("ui::why", "The rest: %1.")};
+inline const Fact<NodeId, At> removedWithoutTransfer{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "The change removed the leader %1 at %2. A leadership transfer before it avoids the "
+                        "wait for a timeout."),
+    Blocks, cite::dissertation("4.2.2")};
+inline const Fact<Nodes, Count> requestsHang{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "Requests that have waited at %1 for longer than an election timeout: %2."),
+    Blocks};
+inline const Fact<NodeId, At> diskNotWritten{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 kept running, because it had nothing to write. The first write would have stopped it.")};
+inline const Fact<NodeId, At, Duration, Duration> leaderDiskNotWritten{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "%1 kept running, because it had nothing to write. The first write would have "
+                        "stopped this leader, and cost an election timeout of %3 to %4.")};
 inline const Fact<Faults, At, Instant> outageFollowed{
     RAFT_TRANSLATE_NOOP("ui::why", "The outage followed %1 at %2."), Blocks};
 inline const Fact<Count, Duration, Duration, At> roundsOutlastTimeout{
@@ -564,17 +578,6 @@ inline const Fact<Count, Duration, Duration, At> roundsOutlastTimeout{
                         "The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than "
                         "the election timeout of at most %3."),
     Blocks, cite::paper("5.2")};
-inline const Fact<NodeId, At, NodeId, Term, At> timedOutAndWon{
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 timed out at %2, and %3 won term %4 at %5."), Plain,
-    cite::paper("5.2")};
-inline const Fact<NodeId, Term, Duration, At, Instant> wonAfter{
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 won term %2 after %3."), Plain, cite::paper("5.2")};
-inline const Fact<Count, Instant, At> failedInOutage{
-    RAFT_TRANSLATE_NOOP("ui::why", "Requests that met the outage and failed: %1."), Blocks};
-inline const Fact<Count, Instant> failedSince{
-    RAFT_TRANSLATE_NOOP("ui::why", "Requests that were sent since %2 and failed: %1."), Blocks};
-inline const Fact<Duration, Duration, Instant, Instant> writeTimes{
-    RAFT_TRANSLATE_NOOP("ui::why", "Writes took a median of %1 after %3, against %2 before.")};
 inline const Fact<NodeId, NodeId, Index, Index> followsByEntries{
     RAFT_TRANSLATE_NOOP(
         "ui::why", "%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4."),
@@ -604,6 +607,8 @@ inline const Fact<At> brokenAssumption{RAFT_TRANSLATE_NOOP(
 inline const Cause<Change, Symptom> cause{RAFT_TRANSLATE_NOOP("ui::why", "Checked in the Lab: %1, %2.")};
 inline const Cause<Changes, Symptom> causes{RAFT_TRANSLATE_NOOP(
     "ui::why", "Checked in the Lab: the causes are %1. With any one of them removed, %2.")};
+inline const Cause<Change, Symptom> shortened{RAFT_TRANSLATE_NOOP("ui::why", "Checked in the Lab: %1, %2."),
+                                              Helps};
 inline const Cause<Change, Symptom> alsoCured{RAFT_TRANSLATE_NOOP("ui::why", "It also helps to run %1.")};
 inline const Advice<Remedies, Duration, Symptom> costlyRepair{RAFT_TRANSLATE_NOOP(
     "ui::why", "Checked in the Lab: if you %1, this ends, but at the price of %2 without commits.")};

@@ -107,7 +107,7 @@ Facet facetOf(const Symptom& symptom, const TraceStore& run)
     }
     if (symptom.kind == ChangeUnfinished)
         return votersSight;
-    if (symptom.kind == SlowCommit || symptom.kind == NoCommits)
+    if (symptom.kind == SlowCommit || symptom.kind == NoCommits || symptom.kind == LongPhase)
         return progressSight;
     if (symptom.kind == Violation)
         return safetySight;

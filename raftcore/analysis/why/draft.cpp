@@ -58,9 +58,8 @@ std::optional<Rule> changeAgainst(const Claim& claim, const ClusterState& state)
 // if the claim would take it for either; or else 0.
 std::uint64_t stayMistakenBy(const Claim& claim, const Evidence& evidence)
 {
-    const std::array<const ClaimKind*, 6> kinds{
-        &says::won,        &says::wonAfter, &says::timedOutAndWon, &says::wonWithoutEntry,
-        &says::superseded, &says::ledUntil};
+    const std::array<const ClaimKind*, 4> kinds{&says::won, &says::wonWithoutEntry, &says::superseded,
+                                                &says::ledUntil};
     if (!evidence.run.knows(Known::Rules) || std::ranges::count(kinds, claim.kind) == 0)
         return 0;
     for (const Claim::Value& value : claim.values) {
@@ -187,9 +186,21 @@ std::vector<Claim> Draft::findCauses()
         if (proof.cures.empty() || (m_askedCommand && !namesAsked))
             continue;
         std::ranges::transform(proof.cures, std::back_inserter(m_cures), &Proof::Cure::change);
+        m_endOfTrouble = trouble.symptom.kind == Symptom::Kind::NoCommits ? trouble.last : state.n;
         return causesIn(proof, trouble.symptom);
     }
     return {};
+}
+
+void Draft::findShortening(std::vector<Claim>& causes)
+{
+    const auto isSetting = [](const Change& cure) { return cure.without.empty(); };
+    if (!m_toShorten || !evidence.prover || std::ranges::any_of(m_cures, isSetting))
+        return;
+    const Hypothesis hypothesis = hypothesisFor(evidence, *m_toShorten);
+    if (const Proof proof = hypothesis.suspects.empty() ? Proof() : evidence.prover(hypothesis);
+        !proof.cures.empty())
+        causes.push_back(says::shortened(proof.cures.front().change, m_toShorten->symptom));
 }
 
 // A cause gives only the name of a fault. How long a delay is, or what a packet rule does, takes a line of its own.
@@ -224,18 +235,19 @@ void Draft::tellEndOfCause()
     const auto& spans = evidence.run.timeline().faults();
     const auto found = std::find_if(spans.rbegin(), spans.rend(), [&](const raft::index::FaultSpan& span) {
         const auto omitsIt = [&](const Change& cure) {
-            return std::ranges::count(cure.without, commandOf(evidence, span)) > 0;
+            return std::ranges::count(cure.without, span.command) > 0;
         };
         return span.began <= state.n && !span.repeat && !targetOf(span.fault)
             && std::ranges::any_of(m_cures, omitsIt);
     });
-    if (found != spans.rend() && !found->actsAt(state.n))
+    if (found != spans.rend() && !found->actsAt(m_endOfTrouble))
         say(says::happenedAt({found->healed}, {found->healed}), {found->fault});
 }
 
 Account Draft::finish()
 {
     std::vector<Claim> ofLab = findCauses();
+    findShortening(ofLab);
     Faults named;
     for (const Change& cure : m_cures)
         std::ranges::copy(faultsBegunBy(evidence, cure.without), std::back_inserter(named));

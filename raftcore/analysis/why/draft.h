@@ -26,6 +26,9 @@ public:
     // The question is about the fault of this command, so trouble that has only other causes is not told.
     void blameOnly(std::uint64_t command) { m_askedCommand = command; }
 
+    // Tries the settings that could shorten the longest part of an outage, unless a cause has named one.
+    void shorten(const Trouble& trouble) { m_toShorten = m_toShorten.value_or(trouble); }
+
     void advise(const Symptom& symptom); // Only the first call counts.
     // A command to try besides the repairs.
     void suggest(const raft::cluster::Command& command) { m_suggested.push_back(command); }
@@ -38,13 +41,16 @@ public:
 
 private:
     std::vector<Claim> findCauses();
+    void findShortening(std::vector<Claim>& causes);
     void describeOneOf(const Faults& named);
     void tellEndOfCause();
 
     Account m_account;
     bool m_isVerdictOpen = true;
     std::vector<Trouble> m_troubles;
+    std::optional<Trouble> m_toShorten;
     Changes m_cures;
+    std::uint64_t m_endOfTrouble = 0; // the last event of the one that they cure
     std::optional<std::uint64_t> m_askedCommand;
     std::optional<Symptom> m_toCure;
     std::vector<raft::cluster::Command> m_suggested;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/costs.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/analysis/why/answer.h"
@@ -22,6 +23,7 @@ struct Memory {
         std::uint64_t to = 0; // … up to this event
     };
     std::map<std::string, Found> found;
+    raft::index::CostLedger ledger;
     std::any diagnosis; // what the diagnosis has read of another program's run
 };
 
@@ -85,6 +87,7 @@ public:
     using IsMessage = std::function<bool(const raft::Message&)>;
     std::map<raft::NodeId, Talk> talks(Category category, const raft::NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest, const IsMessage& isReply) const;
     std::optional<PacketStory> packet(raft::PacketId id) const;
+    raft::index::Costs costs() const { return memory ? memory->ledger.costsAt(run.timeline(), state.n, playhead) : costsAt(run.timeline(), state.n, playhead); }
     Narrator narrator() const { return narratorFor(store, run); }
 
     // The input that made a node do what event n tells: a packet that was delivered to it, a timer, a client or the disk.

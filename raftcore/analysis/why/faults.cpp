@@ -2,7 +2,6 @@
 // What a fault does to the cluster, a node or a link.
 #include "raftcore/analysis/why/answers.h"
 
-#include "raftcore/analysis/index/faultcost.h"
 #include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/predictions.h"
@@ -17,51 +16,62 @@ using namespace raft::trace;
 
 namespace {
 
-// The longest outage that followed the fault before any other change did. One that has begun by the playhead comes first.
-const raft::index::Outage* outageAfter(const Evidence& evidence, const ActiveFault& fault)
-{
-    const auto rank = [&](const raft::index::Outage& each) {
-        return std::pair(each.began <= evidence.state.n, each.length(evidence.run.lastTime()));
-    };
-    const raft::index::Outage* found = nullptr;
-    for (const raft::index::Outage& each : evidence.run.timeline().outages()) {
-        if (each.trigger.kind == raft::index::Trigger::Kind::Fault && each.trigger.at == fault.since
-            && (found == nullptr || rank(each) > rank(*found)))
-            found = &each;
-    }
-    return found;
-}
+using raft::index::Cost, raft::index::FaultSpan, raft::index::Outage;
 
-// The user has rewound to a time at which the fault had not yet done its harm.
-void tellOutageAhead(Draft& draft, const NodeState& leader, const raft::index::Outage& outage)
+void tellHangingRequests(Draft& draft)
 {
-    const Duration length = outage.length(draft.evidence.run.lastTime());
-    draft.say(says::outageAhead(length, {outage.from}));
-    const raft::index::Reign* own = lastLeadership(draft.evidence, draft.state.n, leader.id);
-    if (own != nullptr && own->to && *own->to <= outage.from + length)
-        draft.say(says::officeEndsAhead(leader.id, {*own->to}));
+    Nodes nodes;
+    Count count = 0;
+    for (const PendingRequest& each : draft.state.requests) {
+        if (draft.state.t - each.askedAt <= draft.state.tuning.electionTimeoutMax)
+            continue;
+        ++count;
+        if (!isAmong(nodes, each.node))
+            nodes.push_back(each.node);
+    }
+    if (count > 0)
+        draft.say(says::requestsHang(nodes, count));
 }
 
 // The fault has brought no outage, but it may have slowed the writes down, or cut some clients off.
-void tellMildCost(Draft& draft, const NodeState& leader, const ActiveFault& fault)
+void tellMildCost(Draft& draft, const NodeState& leader, const ActiveFault& fault, const Cost& cost)
 {
-    const Evidence& evidence = draft.evidence;
-    const raft::index::Timeline& timeline = evidence.run.timeline();
-    tellWriteTimes(draft, fault.since, true);
-    tellWhetherItCommits(draft, leader);
-    if (evidence.playhead - fault.since < timeoutsUntilVerdict * usualTimeout(evidence))
+    if (cost.hanging > 0)
+        tellHangingRequests(draft);
+    if (draft.evidence.playhead - fault.since < timeoutsUntilVerdict * usualTimeout(draft.evidence))
         draft.limit(Tr::tr("The fault has only just begun, so an outage may still follow."));
-    else if (longestOutage(timeline.outages(), fault.since, evidence.playhead) == nullptr)
-        draft.say(says::noOutageSince({fault.event}));
-    // Beside another fault, a failure may not be this one's doing.
-    const bool isAlone = std::ranges::all_of(timeline.faults(), [&](const raft::index::FaultSpan& other) {
-        return other.from == fault.since || other.began > draft.state.n
-            || (other.to && other.to <= fault.since);
-    });
-    if (const Count failed =
-            isAlone ? costOf(timeline, fault.since, evidence.playhead, evidence.playhead).failed : 0;
-        failed > 0)
-        draft.say(says::failedSince(failed, {fault.since}));
+    tellWhetherItCommits(draft, leader);
+}
+
+// A full or broken disk that has ended before it stopped its node.
+void tellUnwrittenDisk(Draft& draft, const FaultSpan& span)
+{
+    const auto node = targetOf(span.fault);
+    if (!node
+        || !(std::holds_alternative<fault::FullDisk>(span.fault)
+             || std::holds_alternative<fault::BrokenDisk>(span.fault))
+        || draft.evidence.all<Stopped, Started>(*node).before(span.healed) > span.began
+        || draft.evidence.all<Stopped>(*node).before(span.began)
+            > draft.evidence.all<Started>(*node).before(span.began))
+        return;
+    const raft::index::Reign* own = lastLeadership(draft.evidence, span.began, *node);
+    const RaftTuning& tuning = draft.state.tuning;
+    draft.say(own != nullptr && (own->ended == 0 || own->ended > span.healed)
+                  ? says::leaderDiskNotWritten(*node, {span.began}, tuning.electionTimeoutMin,
+                                               tuning.electionTimeoutMax)
+                  : says::diskNotWritten(*node, {span.began}));
+}
+
+void tellEndedFault(Draft& draft, const FaultSpan& span, const Cost& cost)
+{
+    if (const Outage* outage = longestOutageOf(draft.evidence.run.timeline(), cost, draft.evidence.playhead))
+        tellOutage(draft, *outage);
+    tellUnwrittenDisk(draft, span);
+    if (cost.hanging > 0)
+        tellHangingRequests(draft);
+    draft.say(says::happenedAt({span.began}, {span.began}));
+    draft.say(says::happenedAt({span.healed}, {span.healed}));
+    draft.blameOnly(span.command);
 }
 
 void tellTermsAhead(Draft& draft, const NodeState& leader, const ActiveFault& fault,
@@ -77,22 +87,18 @@ void tellTermsAhead(Draft& draft, const NodeState& leader, const ActiveFault& fa
 }
 
 // No fault rules a commit out, so the record tells what this one has cost.
-void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
+void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault, const Cost& cost)
 {
     const Evidence& evidence = draft.evidence;
-    const raft::index::Outage* outage = outageAfter(evidence, fault);
-    if (outage != nullptr && outage->began > draft.state.n) {
-        tellOutageAhead(draft, leader, *outage);
-        return tellFault(draft, fault.fault);
-    }
-    if (const raft::index::Outage* lasting = outageAt(evidence.run.timeline().outages(), evidence.playhead);
+    if (const Outage* lasting = outageAt(evidence.run.timeline().outages(), evidence.playhead);
         lasting != nullptr && lasting->began <= draft.state.n)
         return tellOutage(draft, *lasting);
+    const Outage* outage = longestOutageOf(evidence.run.timeline(), cost, evidence.playhead);
     if (outage != nullptr) {
         tellOutage(draft, *outage);
         tellWhetherItCommits(draft, leader);
     } else {
-        tellMildCost(draft, leader, fault);
+        tellMildCost(draft, leader, fault, cost);
     }
     const raft::index::Ruling ruling = draft.judge.canCommit(leader);
     tellTermsAhead(draft, leader, fault, ruling.voters);
@@ -108,10 +114,8 @@ void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
     // With a later change, what has happened since may not be this fault's doing.
     if (evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event)
         tellFailedPreVote(draft, leader, fault.event);
-    if (outage == nullptr)
-        tellWriteTimes(draft, fault.since, false);
     if (const auto* span = evidence.run.timeline().fault(fault.id, draft.state.n))
-        draft.blameOnly(commandOf(evidence, *span));
+        draft.blameOnly(span->command);
 
     const Symptom slow{.kind = Symptom::Kind::SlowCommit,
                        .node = leader.id,
@@ -124,14 +128,18 @@ void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
 
 } // namespace
 
-void answerFault(Draft& draft, const ActiveFault& fault)
+void answerFault(Draft& draft, const FaultSpan& span)
 {
+    const Cost cost = draft.evidence.costs().at(span.action);
+    draft.say(says::actionCost(cost));
+    const auto fault = std::ranges::find(draft.state.faults, span.id, &ActiveFault::id);
+    if (fault == draft.state.faults.end())
+        return tellEndedFault(draft, span, cost);
     const NodeState* leader = leaderInForce(draft.state);
     if (leader != nullptr && draft.judge.canCommit(*leader).isPossible())
-        return tellEffect(draft, *leader, fault);
-    if (const auto* lasting = outageAt(draft.evidence.run.timeline().outages(), draft.evidence.playhead);
-        lasting != nullptr && lasting->from < draft.evidence.playhead)
-        draft.say(says::outageLasts({lasting->from}));
+        return tellEffect(draft, *leader, *fault, cost);
+    if (const Outage* lasting = outageAt(draft.evidence.run.timeline().outages(), draft.evidence.playhead))
+        tellLongestPart(draft, *lasting);
     if (const NodeState* unable = leaderOrWhyNot(draft))
         answerCannotCommit(draft, *unable);
 }
@@ -150,8 +158,9 @@ void answerWarning(Draft& draft, const NodeState& node)
             newest = &fault;
         }
     }
-    if (newest != nullptr)
-        answerFault(draft, *newest);
+    if (const FaultSpan* span =
+            newest != nullptr ? draft.evidence.run.timeline().fault(newest->id, draft.state.n) : nullptr)
+        answerFault(draft, *span);
 }
 
 void answerLink(Draft& draft, const LinkRef& link)

@@ -2,8 +2,8 @@
 #include "raftcore/analysis/why/measure.h"
 
 #include "raftcore/analysis/check/safetymonitor.h"
-#include "raftcore/analysis/index/faultcost.h"
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/index/phases.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/changedrun.h"
@@ -78,6 +78,7 @@ bool showsInState(const Symptom& symptom, const ClusterState& state)
     case ChangeUnfinished:
     case Violation:
     case NoCommits:
+    case LongPhase:
         break; // Only the events tell.
     }
     return false;
@@ -142,6 +143,18 @@ raft::index::Timeline timelineOf(const TraceStore& run)
     return indexer.index().timeline();
 }
 
+Duration timeInPhase(const Symptom& symptom, const raft::index::Timeline& timeline)
+{
+    Duration total{};
+    for (const raft::index::Outage& outage : timeline.outages()) {
+        for (const raft::index::Phase& phase : phasesOf(timeline, outage, symptom.until)) {
+            if (phase.wait.kind == symptom.phase && phase.until > symptom.from)
+                total += phase.until - std::max(phase.from, symptom.from);
+        }
+    }
+    return total;
+}
+
 } // namespace
 
 Result<Service> measureService(const Symptom& symptom, const TraceStore& run,
@@ -160,9 +173,14 @@ Result<Service> measureService(const Symptom& symptom, const TraceStore& run,
     const raft::index::Timeline timeline = timelineOf(*(*made)->trace());
     // Outages are counted from the first election on, so a run without one would look best.
     const auto& leaders = timeline.leadership().reigns();
-    return Service{
-        timeInOutages(timeline.outages(), {}, until) + (leaders.empty() ? until : leaders.front().from),
-        costOf(timeline, Time(), until, end).accepted, outageAt(timeline.outages(), until) != nullptr};
+    const auto writes =
+        std::ranges::count_if(timeline.replies(), [until](const raft::index::ReplyMark& reply) {
+            return reply.op == ClientOp::Append && reply.outcome == Outcome::Ok
+                && reply.at - reply.took <= until;
+        });
+    return Service{timeInOutages(timeline.outages(), {}, until)
+                       + (leaders.empty() ? until : leaders.front().from),
+                   static_cast<std::uint64_t>(writes), outageAt(timeline.outages(), until) != nullptr};
 }
 
 bool violates(trace::Property property, const trace::TraceStore& run)
@@ -209,6 +227,8 @@ Result<Duration> measure(const Symptom& symptom, const TraceStore& run, const cl
 
     if (symptom.kind == NoCommits)
         return timeInOutages(timelineOf(*lab.trace()).outages(), symptom.from, symptom.until);
+    if (symptom.kind == LongPhase)
+        return timeInPhase(symptom, timelineOf(*lab.trace()));
     Event about;
     (void)run.read(symptom.event, about);
     if (symptom.kind == Violation)

@@ -2,16 +2,17 @@
 // An outage, from the record of the index.
 #include "raftcore/analysis/why/answers.h"
 
-#include "raftcore/analysis/index/faultcost.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/outagewords.h"
+#include "raftcore/analysis/why/unseating.h"
 
 #include <algorithm>
 
 namespace ui::why {
 
 using namespace raft;
-using raft::index::FaultSpan, raft::index::Outage, raft::index::Trigger;
+using raft::index::FaultSpan, raft::index::LeaderLoss, raft::index::Outage, raft::index::Trigger,
+    raft::index::Wait;
 
 namespace {
 
@@ -24,7 +25,8 @@ void tellTrigger(Draft& draft, const Outage& outage)
     if (trigger.kind != Trigger::Kind::Fault)
         return draft.say(says::happenedAt({trigger.event}, {trigger.event}));
     const Faults faults = faultsBegunAt(timeline, trigger.at);
-    const auto& repeat = std::ranges::find(timeline.faults(), trigger.event, &FaultSpan::began)->repeat;
+    const auto& repeat =
+        std::ranges::lower_bound(timeline.faults(), trigger.event, {}, &FaultSpan::began)->repeat;
     draft.say(says::outageFollowed(faults, {trigger.event}, {outage.from}));
     const Duration timeout = draft.state.tuning.electionTimeoutMax;
     const Count leaders = draft.evidence.all(raft::index::Milestone::Leader).countUpTo(draft.state.n);
@@ -32,21 +34,64 @@ void tellTrigger(Draft& draft, const Outage& outage)
         draft.say(says::roundsOutlastTimeout(leaders, repeat->lasts, timeout, {trigger.event}));
 }
 
-void tellPhases(Draft& draft, const Outage& outage)
+bool isOverFor(const Draft& draft, const Outage& outage)
 {
-    if (!outage.won || outage.won->event > draft.state.n)
-        return;
-    const raft::index::ElectionStep& won = *outage.won;
-    if (const FaultSpan* repaired = lastHealedIn(draft.evidence.run.timeline(), outage, won.at);
-        repaired != nullptr && repaired->healed < won.event)
-        draft.say(says::happenedAt({repaired->healed}, {repaired->healed}));
-    draft.say(outage.noticed
-                  ? says::timedOutAndWon(outage.noticed->node, {outage.noticed->event}, won.node, won.term,
-                                         {won.event})
-                  : says::wonAfter(won.node, won.term, won.at - outage.from, {won.event}, {outage.from}));
+    return outage.until && outage.ended <= draft.state.n;
 }
 
-void blameOutage(Draft& draft, const Outage& outage, bool isOver)
+Spent partsOf(const Draft& draft, const Outage& outage)
+{
+    const raft::index::Timeline& timeline = draft.evidence.run.timeline();
+    return wordsOfTotals(timeline, phasesOf(timeline, outage, draft.evidence.playhead));
+}
+
+// A crash or a cut needs no story, because the trigger tells it.
+void tellLoss(Draft& draft, const Outage& outage)
+{
+    if (outage.losses.empty() || outage.losses.front().event > draft.state.n)
+        return;
+    const LeaderLoss& loss = outage.losses.front();
+    const raft::index::Reign* leadership = lastLeadership(draft.evidence, loss.event, loss.leader);
+    if (loss.how == LeaderLoss::How::Removed)
+        draft.say(says::removedWithoutTransfer(loss.leader, {loss.event}));
+    else if (leadership != nullptr
+             && (loss.how == LeaderLoss::How::Deposed || loss.how == LeaderLoss::How::SteppedDown))
+        tellEndOfLeadership(draft, *leadership);
+}
+
+// The healing that gave the cluster its majority back.
+void tellRepair(Draft& draft, const Outage& outage)
+{
+    const raft::index::Timeline& timeline = draft.evidence.run.timeline();
+    std::uint64_t healed = 0;
+    for (const raft::index::Phase& phase : phasesOf(timeline, outage, draft.evidence.playhead)) {
+        const std::span faults = timeline.actions().healedIn(phase.until, phase.until);
+        if (phase.wait.kind == Wait::Kind::NoMajority && !phase.isOpen && !faults.empty())
+            healed = timeline.faults()[faults.back()].healed;
+    }
+    if (healed != 0 && healed <= draft.state.n)
+        draft.say(says::happenedAt({healed}, {healed}));
+}
+
+std::vector<Rule> rulesThatShorten(Wait::Kind phase)
+{
+    switch (phase) {
+    case Wait::Kind::Timeout:
+        return {Rule::CheckQuorum};
+    case Wait::Kind::Election:
+        return {Rule::RandomTimeouts, Rule::PreVote};
+    case Wait::Kind::Repair:
+        return {Rule::FastBacktracking, Rule::Pipelining};
+    case Wait::Kind::Commit:
+        return {Rule::Pipelining};
+    case Wait::Kind::NoMajority:
+    case Wait::Kind::Transfer:
+        break;
+    }
+    return {};
+}
+
+void blameOutage(Draft& draft, const Outage& outage, Wait::Kind longest)
 {
     const Evidence& evidence = draft.evidence;
     // An outage that took no timeout is the usual price of a change of leader, and its trigger says enough.
@@ -58,41 +103,43 @@ void blameOutage(Draft& draft, const Outage& outage, bool isOver)
     const Symptom symptom{.kind = Symptom::Kind::NoCommits,
                           .from = outage.from,
                           .until = outage.from + outage.length(evidence.playhead) + usualTimeout(evidence)};
-    draft.blame({symptom,
-                 outage.began,
-                 isOver ? outage.ended : draft.state.n,
-                 before != nullptr ? before->elected : 0,
-                 {Rule::PreVote, Rule::CheckQuorum}});
+    Trouble trouble{symptom,
+                    outage.began,
+                    isOverFor(draft, outage) ? outage.ended : draft.state.n,
+                    before != nullptr ? before->elected : 0,
+                    {Rule::PreVote, Rule::CheckQuorum}};
+    draft.blame(trouble);
+    trouble.symptom.kind = Symptom::Kind::LongPhase;
+    trouble.symptom.phase = longest;
+    trouble.rules = rulesThatShorten(longest);
+    if (isOverFor(draft, outage))
+        draft.shorten(trouble);
 }
 
 } // namespace
 
-void tellWriteTimes(Draft& draft, Time since, bool onlyIfSlower)
+void tellLongestPart(Draft& draft, const Outage& outage)
 {
-    const Evidence& evidence = draft.evidence;
-    const std::uint64_t next = evidence.all<trace::FaultBegan, trace::FaultHealed>().after(
-        evidence.firstAt(since + Duration(1)) - 1);
-    const Time until = next != 0 && next <= draft.state.n ? evidence.timeOf(next) : evidence.playhead;
-    const raft::index::PeriodCost cost = costOf(evidence.run.timeline(), since, until, until);
-    if (cost.before && cost.during && (cost.isSlower() || !onlyIfSlower))
-        draft.say(says::writeTimes(*cost.during, *cost.before, {since}, {until}));
+    const Spent parts = partsOf(draft, outage);
+    const Duration length = outage.length(draft.evidence.playhead);
+    if (!parts.empty())
+        draft.say(isOverFor(draft, outage)
+                      ? says::outageLasted(length, {outage.from}, {outage.from + length}, {parts.front()})
+                      : says::outageLasts({outage.from}, {parts.front()}));
 }
 
 void tellOutage(Draft& draft, const Outage& outage)
 {
-    const bool isOver = outage.until && outage.ended <= draft.state.n;
-    const Duration length = outage.length(draft.evidence.playhead);
-    draft.say(isOver ? says::outageLasted(length, {outage.from}, {outage.from + length})
-                     : says::outageLasts({outage.from}));
+    const Spent parts = partsOf(draft, outage);
+    tellLongestPart(draft, outage);
+    tellLoss(draft, outage);
     tellTrigger(draft, outage);
-    tellPhases(draft, outage);
-    if (const Count failed = outage.requests.rejected + outage.requests.timedOut + outage.requests.unknown;
-        isOver && failed > 0)
-        draft.say(says::failedInOutage(failed, {outage.from}, {outage.ended}));
-    if (isOver)
-        tellWriteTimes(draft, outage.from, true);
-    blameOutage(draft, outage, isOver);
-    if (!isOver && draft.evidence.run.knows(trace::Known::Inputs)) {
+    tellRepair(draft, outage);
+    if (parts.size() > 1)
+        draft.say(says::restOfOutage({parts.begin() + 1, parts.end()}, {outage.from}));
+    if (!parts.empty())
+        blameOutage(draft, outage, parts.front().kind);
+    if (!isOverFor(draft, outage) && draft.evidence.run.knows(trace::Known::Inputs)) {
         suggestElections(draft);
         draft.advise({Symptom::Kind::NoCommits});
     }

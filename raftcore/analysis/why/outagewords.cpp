@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/outagewords.h"
 
-#include "raftcore/analysis/narration/electionwords.h"
+#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/analysis/why/faultwords.h"
+#include "raftcore/analysis/why/phasewords.h"
 
 #include <algorithm>
 
@@ -14,129 +15,69 @@ using raft::index::FaultSpan, raft::index::Outage, raft::index::Timeline, raft::
 
 namespace {
 
-std::vector<trace::Fault> faultsHealedAt(const Timeline& timeline, Time time)
+using raft::index::LeaderLoss;
+
+Text triggerWords(const Timeline& timeline, const Trigger& trigger)
 {
-    std::vector<trace::Fault> faults;
-    for (const FaultSpan& span : timeline.faults()) {
-        if (span.to == time)
-            faults.push_back(span.fault);
+    switch (trigger.kind) {
+    case Trigger::Kind::Fault: {
+        const raft::index::Action& latest =
+            timeline.actions().all()[timeline.actions().positionAt(trigger.at)];
+        return faultNames(withDataCenters(faultsBegunAt(timeline, trigger.at), *latest.dataCenters));
     }
-    return faults;
-}
-
-// The nodes that have restarted, or nothing if other faults were healed too.
-Text restartedIn(const std::vector<trace::Fault>& healed)
-{
-    std::vector<NodeId> nodes;
-    for (const trace::Fault& each : healed) {
-        if (const auto* down = std::get_if<trace::fault::Down>(&each))
-            nodes.push_back(down->node);
+    case Trigger::Kind::Heal:
+        return repairAt(timeline, trigger.at);
+    case Trigger::Kind::Transfer:
+        return Tr::tr("the leadership transfer", "after “after”");
+    case Trigger::Kind::Timeout:
+        return Tr::tr("the timeout by hand", "after “after”");
+    case Trigger::Kind::Members:
+        return Tr::tr("the membership change", "after “after”");
+    case Trigger::Kind::Settings:
+        return Tr::tr("the change of rules or timers", "after “after”");
+    case Trigger::Kind::None:
+        break;
     }
-    return nodes.size() == healed.size() ? text::nodesInShort(nodes) : Text();
-}
-
-Text lengthAndRepair(const Text& length, const std::vector<trace::Fault>& healed)
-{
-    if (healed.empty())
-        return Tr::tr("No commits for %1").arg(length);
-    if (const Text nodes = restartedIn(healed); !nodes.isEmpty())
-        return Tr::tr("No commits for %1 after the restart of %2").arg(length, nodes);
-    return Tr::tr("No commits for %1 after the end of %2", "faults, as after “without”")
-        .arg(length, faultNames(healed));
-}
-
-Text waitForRepair(const Text& length, const std::vector<trace::Fault>& healed)
-{
-    const Text nodes = restartedIn(healed);
-    return nodes.isEmpty()
-        ? Tr::tr("%1 until the end of %2", "faults, as after “without”").arg(length, faultNames(healed))
-        : Tr::tr("%1 until the restart of %2").arg(length, nodes);
-}
-
-// The waits for the first timeout and for the last repair before the election was won, one after the other.
-TextList waitsOf(const Timeline& timeline, const Outage& outage, Time won)
-{
-    TextList waits;
-    Time since = outage.from;
-    const auto until = [&since](Time at) { return text::duration(at - std::exchange(since, at)); };
-    const FaultSpan* healed = lastHealedIn(timeline, outage, won);
-    const Time repaired = healed != nullptr ? healed->to.value_or(won) : won;
-    const bool isRepairFirst = healed != nullptr && (!outage.noticed || repaired <= outage.noticed->at);
-    if (isRepairFirst)
-        waits.push_back(waitForRepair(until(repaired), faultsHealedAt(timeline, repaired)));
-    if (outage.noticed)
-        waits.push_back(
-            Tr::tr("%1 until %2 timed out").arg(until(outage.noticed->at), text::of(outage.noticed->node)));
-    if (healed != nullptr && !isRepairFirst)
-        waits.push_back(waitForRepair(until(repaired), faultsHealedAt(timeline, repaired)));
-    return waits;
+    return {};
 }
 
 Text lengthAndTrigger(const Timeline& timeline, const Outage& outage, Time now)
 {
-    const Text length = outage.until
-        ? text::duration(*outage.until - outage.from)
-        : Tr::tr("%1 so far", "a duration").arg(text::duration(outage.length(now)));
-    switch (outage.trigger.kind) {
-    case Trigger::Kind::Fault:
-        return Tr::tr("No commits for %1 after %2", "faults, as after “without”")
-            .arg(length, faultNames(faultsBegunAt(timeline, outage.trigger.at)));
-    case Trigger::Kind::Heal:
-        return lengthAndRepair(length, faultsHealedAt(timeline, outage.trigger.at));
-    case Trigger::Kind::Transfer:
-        return Tr::tr("No commits for %1 after the leadership transfer").arg(length);
-    case Trigger::Kind::Timeout:
-        return Tr::tr("No commits for %1 after the timeout by hand").arg(length);
-    case Trigger::Kind::Members:
-        return Tr::tr("No commits for %1 after the membership change").arg(length);
-    case Trigger::Kind::Settings:
-        return Tr::tr("No commits for %1 after the change of rules or timers").arg(length);
-    case Trigger::Kind::None:
+    Text length = text::duration(outage.length(now));
+    if (!outage.until || *outage.until > now)
+        length = Tr::tr("%1 so far", "a duration").arg(length);
+    const Text trigger = triggerWords(timeline, outage.trigger);
+    if (trigger.isEmpty())
+        return Tr::tr("No commits for %1").arg(length);
+    return outage.trigger.kind == Trigger::Kind::Fault
+        ? Tr::tr("No commits for %1 after %2", "faults, as after “without”").arg(length, trigger)
+        : Tr::tr("No commits for %1 after %2", "the restart of S1, the membership change")
+              .arg(length, trigger);
+}
+
+Text wordsOf(const LeaderLoss& loss)
+{
+    const Text leader = text::of(loss.leader), other = text::of(loss.by);
+    switch (loss.how) {
+    case LeaderLoss::How::Crashed:
+        return Tr::tr("The leader %1 crashed.").arg(leader);
+    case LeaderLoss::How::Paused:
+        return Tr::tr("The leader %1 was paused.").arg(leader);
+    case LeaderLoss::How::CutOff:
+        return Tr::tr("The leader %1 was cut off.").arg(leader);
+    case LeaderLoss::How::LostVoters:
+        return Tr::tr("The leader %1 had too few working voters.").arg(leader);
+    case LeaderLoss::How::SteppedDown:
+        return Tr::tr("%1 stepped down, because it heard no majority in time.").arg(leader);
+    case LeaderLoss::How::Removed:
+        return Tr::tr("The change removed the leader %1.").arg(leader);
+    case LeaderLoss::How::HandedOver:
+        return Tr::tr("%1 took no writes while it handed over to %2.").arg(leader, other);
+    case LeaderLoss::How::Deposed:
         break;
     }
-    return Tr::tr("No commits for %1").arg(length);
-}
-
-Text phasesOf(const Timeline& timeline, const Outage& outage)
-{
-    if (!outage.lacksLeader && !outage.won)
-        return Tr::tr("the leader stayed, but writes had to wait");
-    std::span<const Term> failed = outage.failedTerms;
-    if (!outage.until && !failed.empty()) // The latest term may still be won.
-        failed = failed.first(failed.size() - 1);
-    if (outage.until && !outage.won) // The leader has stayed, so the terms of other nodes did not matter.
-        failed = {};
-    TextList phases = failureWords(timeline.leadership(), failed);
-    if (!outage.won) {
-        phases.insert(phases.begin(), Tr::tr("no leader had enough working voters"));
-        return Text::join(phases, Tr::tr("; ", "between clauses"));
-    }
-    const TextList waits = waitsOf(timeline, outage, outage.won->at);
-    phases.insert(phases.begin(), waits.begin(), waits.end());
-    const Text winner = text::of(outage.won->node);
-    return phases.empty()
-        ? Tr::tr("%1 won after %2").arg(winner, text::duration(outage.won->at - outage.from))
-        : Tr::tr("%1, and then %2 won").arg(Text::join(phases, Tr::tr(", ", "between phases")), winner);
-}
-
-Text requestWords(const raft::index::AffectedRequests& requests)
-{
-    const auto count = [](std::uint64_t number) { return static_cast<int>(number); };
-    const std::uint64_t failed = requests.rejected + requests.unknown;
-    TextList parts;
-    if (requests.timedOut > 0)
-        parts.push_back(Tr::tr("%Ln requests timed out", nullptr, count(requests.timedOut)));
-    if (failed > 0)
-        parts.push_back(parts.empty() ? Tr::tr("%Ln requests failed", nullptr, count(failed))
-                                      : Tr::tr("%Ln more failed", "requests", count(failed)));
-    if (requests.delayed > 0)
-        parts.push_back(parts.empty() ? Tr::tr("%Ln requests were delayed", nullptr, count(requests.delayed))
-                                      : Tr::tr("%Ln were delayed", "requests", count(requests.delayed)));
-    if (requests.unanswered > 0)
-        parts.push_back(parts.empty()
-                            ? Tr::tr("%Ln requests have no reply yet", nullptr, count(requests.unanswered))
-                            : Tr::tr("%Ln have no reply yet", "requests", count(requests.unanswered)));
-    return parts.empty() ? Text() : Tr::tr("%1.").arg(Text::list(parts));
+    return loss.by.isEmpty() ? Tr::tr("A higher term deposed %1.").arg(leader)
+                             : Tr::tr("The higher term of %1 deposed %2.").arg(other, leader);
 }
 
 } // namespace
@@ -150,51 +91,57 @@ std::vector<trace::Fault> faultsBegunAt(const Timeline& timeline, Time time)
     return faults;
 }
 
-const FaultSpan* lastHealedIn(const Timeline& timeline, const Outage& outage, Time until)
+Text outageHeadline(const Timeline& timeline, const Outage& outage, Time now)
 {
-    const FaultSpan* last = nullptr;
-    for (const std::size_t position : outage.faults) {
-        const FaultSpan& span = timeline.faults()[position];
-        if (span.to > outage.from && span.to <= until && (last == nullptr || span.healed > last->healed))
-            last = &span;
-    }
-    return last;
+    return Tr::tr("%1.").arg(lengthAndTrigger(timeline, outage, now));
 }
 
 Text outageSentence(const Timeline& timeline, const Outage& outage, Time now)
 {
-    return text::twoSentences(
-        Tr::tr("%1: %2.").arg(lengthAndTrigger(timeline, outage, now), phasesOf(timeline, outage)),
-        requestWords(outage.requests));
+    const Text phases = listOf(wordsOfTotals(timeline, phasesOf(timeline, outage, now)));
+    Text words = phases.isEmpty() ? outageHeadline(timeline, outage, now)
+                                  : Tr::tr("%1: %2.").arg(lengthAndTrigger(timeline, outage, now), phases);
+    if (outage.losses.size() != 1 || outage.losses.front().how != LeaderLoss::How::Crashed)
+        words = text::twoSentences(words, lossWords(outage, now));
+    return words;
 }
 
-Text outageDetails(const Timeline& timeline, const Outage& outage)
+Text lossWords(const Outage& outage, Time now)
 {
-    Text words = outage.until ? Tr::tr("It lasted from %1 to %2.", "an outage")
-                                    .arg(text::clock(outage.from), text::clock(*outage.until))
-                              : Tr::tr("It began at %1.", "an outage").arg(text::clock(outage.from));
-    std::vector<trace::Fault> others;
-    for (const std::size_t position : outage.faults) {
-        const FaultSpan& span = timeline.faults()[position];
-        const bool isTrigger = outage.trigger.kind == Trigger::Kind::Fault && span.from == outage.trigger.at;
-        if (!isTrigger && std::ranges::count(others, span.fault) == 0)
-            others.push_back(span.fault);
+    const std::span losses(outage.losses.begin(),
+                           std::ranges::upper_bound(outage.losses, now, {}, &LeaderLoss::at));
+    if (losses.empty())
+        return {};
+    const Text first = wordsOf(losses.front());
+    const std::span later = losses.subspan(1);
+    if (later.empty())
+        return first;
+    const int count = static_cast<int>(later.size());
+    const bool isOneStory = std::ranges::all_of(later, [&](const LeaderLoss& each) {
+        return each.how == LeaderLoss::How::SteppedDown && each.leader == later.front().leader;
+    });
+    return text::twoSentences(
+        first,
+        isOneStory ? Tr::tr("%1 won %n more elections, and stepped down each time.", nullptr, count)
+                         .arg(text::of(later.front().leader))
+                   : Tr::tr("%n more leaders were lost before they could commit.", nullptr, count));
+}
+
+TextList outageDetails(const Timeline& timeline, const Outage& outage, Time now)
+{
+    constexpr std::size_t maxListed = 12; // More would not fit into a tool tip.
+    TextList lines;
+    if (Text loss = lossWords(outage, now); !loss.isEmpty())
+        lines.push_back(std::move(loss));
+    const raft::index::Phases phases = phasesOf(timeline, outage, now);
+    if (phases.size() <= maxListed) {
+        for (const raft::index::Phase& phase : phases)
+            lines.push_back(why::wordsOf(timeline, phase).withLength());
+    } else {
+        for (const PhaseWords& total : wordsOfTotals(timeline, phases))
+            lines.push_back(total.withLength());
     }
-    if (!others.empty())
-        addSentence(words,
-                    Tr::tr("The cluster also had %1.", "faults, as after “without”").arg(faultNames(others)));
-    const FaultSpan* healed = lastHealedIn(timeline, outage, outage.until.value_or(outage.from));
-    if (const std::optional<Time> lastHeal = healed != nullptr ? healed->to : std::nullopt)
-        addSentence(words,
-                    Tr::tr("%1 ended at %2.", "faults, as after “without”")
-                        .arg(faultNames(faultsHealedAt(timeline, *lastHeal)), text::clock(*lastHeal))
-                        .capitalized());
-    if (outage.won && outage.until && outage.endsWithCommit)
-        addSentence(words,
-                    Tr::tr("%1 won term %2 at %3, and the first commit took another %4.")
-                        .arg(text::of(outage.won->node), text::of(outage.won->term),
-                             text::clock(outage.won->at), text::duration(*outage.until - outage.won->at)));
-    return words;
+    return lines;
 }
 
 Text outageTotals(const raft::index::Outages& outages, Time now)

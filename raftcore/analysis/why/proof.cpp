@@ -126,7 +126,9 @@ private:
     bool cures(const Set& set, std::uint64_t fork)
     {
         const Duration control = lasts({}, fork);
-        return !set.empty() && control > m_hypothesis.symptom.tolerated && 2 * lasts(set, fork) <= control
+        const Duration most =
+            m_hypothesis.symptom.kind == Symptom::Kind::LongPhase ? 2 * control / 3 : control / 2;
+        return !set.empty() && control > m_hypothesis.symptom.tolerated && lasts(set, fork) <= most
             && !failure;
     }
 

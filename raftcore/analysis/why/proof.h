@@ -11,7 +11,8 @@ struct LabOptions;
 } // namespace raft::cluster
 
 // Tries suspected causes and possible remedies in the Lab. A change cures a symptom if that lasts longer than is
-// tolerated in an unchanged run, and at most half as long with the change. A setting or a remedy is advice, so it
+// tolerated in an unchanged run, and at most half as long with the change. For a phase, two thirds are enough.
+// A setting or a remedy is advice, so it
 // must also help the clients: the outages get no longer, and no fewer writes are accepted.
 namespace ui::why {
 

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/questions.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/report.h"
@@ -18,6 +19,7 @@
 #include "raftcore/analysis/why/unseating.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
@@ -121,9 +123,37 @@ std::optional<Question> aboutTwoLeaders(const ClusterState& state)
     return old == state.nodes.end() ? std::nullopt : std::optional(aboutOldLeader(state, *old));
 }
 
-Question aboutFault(const ActiveFault& fault)
+Question aboutFault(const raft::index::Timeline& timeline, const raft::index::FaultSpan& fault)
 {
-    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("How does %1 affect the cluster?", "a fault, as after “without”").arg(faultNames({fault.fault})));
+    const raft::index::Action& action = timeline.actions().all()[fault.action];
+    const bool repeats = fault.repeat && fault.repeat->every > Duration();
+    const Text names = repeats ? Tr::tr("the fault that repeats from %1 on", "without …").arg(text::clock(action.from))
+                               : faultNames(withDataCenters(action.faults, *action.dataCenters));
+    return make(Ask::Fault, FaultRef{repeats ? fault.repeat->id : fault.id}, Tr::tr("How does %1 affect the cluster?", "a fault, as after “without”").arg(names));
+}
+
+// One question for each of the newest actions whose faults are active.
+void askOfFaults(const Evidence& evidence, std::vector<Question>& list)
+{
+    constexpr std::size_t mostActions = 3;
+    std::set<std::size_t> asked;
+    for (auto active = evidence.state.faults.rbegin(); active != evidence.state.faults.rend() && asked.size() < mostActions; ++active) {
+        const raft::index::FaultSpan* span = evidence.run.timeline().fault(active->id, evidence.state.n);
+        if (span != nullptr && asked.insert(span->action).second)
+            list.push_back(aboutFault(evidence.run.timeline(), *span));
+    }
+}
+
+// A whole recording without an outage is about the fault that cost most, or else about the last one.
+std::optional<Question> aboutCostliestFault(const Evidence& evidence)
+{
+    const raft::index::Timeline& timeline = evidence.run.timeline();
+    if (!evidence.isOfWholeRun || !timeline.outages().empty() || timeline.faults().empty())
+        return std::nullopt;
+    const raft::index::Costs costs = evidence.costs();
+    const raft::index::Cost* highest = highestOf(costs);
+    const raft::index::Action& action = timeline.actions().all()[highest != nullptr && highest->lasted ? highest->action : timeline.faults().back().action];
+    return aboutFault(timeline, timeline.faults()[action.spans.back()]);
 }
 
 // What stands still or crawls although there is a leader.
@@ -209,13 +239,14 @@ void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
     const bool isNews = !raft::index::canCommit(state, *leader) || state.faults.empty()
         || (leader->roleSince > state.faults.back().since && state.t - leader->roleSince <= 10 * state.tuning.electionTimeoutMax);
     const auto at = static_cast<std::ptrdiff_t>(list.size());
-    constexpr std::size_t mostFaults = 3;
-    for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
-        list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
+    if (isOurs)
+        askOfFaults(evidence, list);
     list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
     if (isOurs && !state.dataCenters.isEmpty() && raft::index::canCommit(state, *leader))
         list.insert(state.faults.empty() ? list.begin() + at : list.end(), make(Ask::RoundTrip, NodeRef{leader->id}, Tr::tr("Which round trip does a commit wait for?")));
     askOfOutages(evidence, *leader, at, list);
+    if (const auto costliest = isOurs ? aboutCostliestFault(evidence) : std::nullopt)
+        list.insert(list.begin() + at, *costliest);
     if (isStreamFlowing(state, *leader))
         list.push_back(aboutCommit(state, *leader));
 }
@@ -386,10 +417,8 @@ std::vector<Question> questionsFor(const Subject& subject, const Evidence& evide
                    },
                    [&](const EventRef& ref) { askOfEvent(ref, evidence, list); },
                    [&](const FaultRef& ref) {
-                       for (const ActiveFault& fault : state.faults) {
-                           if (fault.id == ref.fault)
-                               list.push_back(store.header().knows(Known::Rules) ? aboutFault(fault) : make(Ask::Event, EventRef{fault.event}, Tr::tr("Why did this happen?")));
-                       }
+                       if (const raft::index::FaultSpan* span = evidence.run.timeline().fault(ref.fault, state.n))
+                           list.push_back(store.header().knows(Known::Rules) ? aboutFault(evidence.run.timeline(), *span) : make(Ask::Event, EventRef{span->began}, Tr::tr("Why did this happen?")));
                    },
                },
                subject);

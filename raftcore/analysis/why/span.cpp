@@ -39,6 +39,10 @@ void answerSpan(Draft& draft, const Span& span)
 {
     const Evidence& evidence = draft.evidence;
     const raft::index::Timeline& timeline = evidence.run.timeline();
+    if (evidence.playhead < span.to && evidence.playhead <= span.from)
+        return draft.withholdVerdict(Tr::tr("This period comes after the playhead."));
+    if (evidence.playhead < span.to && evidence.playhead < evidence.run.lastTime())
+        draft.limit(Tr::tr("This tells the period only up to the playhead."));
     const std::uint64_t from = evidence.store.firstAtOrAfter(span.from);
     const std::uint64_t to = std::min(draft.state.n, evidence.store.firstAtOrAfter(span.to + Time(1)) - 1);
     const raft::index::Outage* outage = longestOutage(timeline.outages(), span.from, std::min(span.to, evidence.playhead));

@@ -40,6 +40,8 @@ Text reliefWords(const Symptom& symptom)
         return Tr::tr("the property holds");
     case Kind::NoCommits:
         return Tr::tr("the outage is gone, or at most half as long");
+    case Kind::LongPhase:
+        return Tr::tr("the longest part is at least a third shorter");
     case Kind::NotRunning:
     case Kind::Blocked:
         break; // Their causes are plain facts, so they only get advice.

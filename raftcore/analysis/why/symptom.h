@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/outage.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/lab/runchange.h"
 #include "raftcore/consensus/types.h"
@@ -26,7 +27,8 @@ struct Symptom {
         Unanswered,       // the request of `event` has not been accepted
         ChangeUnfinished, // no membership change has been completed since `from`
         Violation,        // the property of `event` is violated
-        NoCommits         // an outage, as the index records it
+        NoCommits,        // an outage, as the index records it
+        LongPhase         // the time of outages in one kind of phase
     };
     Kind kind = Kind::NoLeader;
     raft::NodeId node{};
@@ -37,6 +39,7 @@ struct Symptom {
         until{};         // when to look for it; this may be one instant, or reach beyond the end of the run
     raft::NodeId peer{}; // if it is between two nodes
     raft::Duration tolerated{}; // A healthy cluster shows it this long too.
+    raft::index::Wait::Kind phase{};
 
     friend bool operator==(const Symptom&, const Symptom&) = default;
 };

@@ -187,7 +187,7 @@ Hypothesis suspectFaults(const Evidence& evidence, const Symptom& symptom)
     std::set<std::uint64_t> commands;
     for (const raft::index::FaultSpan& span : evidence.run.timeline().faults()) {
         if (isPast ? span.began <= n : span.actsAt(n))
-            commands.insert(commandOf(evidence, span));
+            commands.insert(span.command);
     }
     commands.erase(0);
     while (commands.size() > maxTriedFaults)

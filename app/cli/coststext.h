@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/index/runindex.h"
+
+#include <QJsonArray>
+#include <QStringList>
+
+// The outages and the costs of a run, for the terminal and as JSON.
+namespace cli {
+
+// One line for each of the longest outages, in the order of their times.
+QStringList outageLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount);
+// The table of the panel Costs, with at most so many of the costliest rows after the first. Empty without an action.
+QStringList costLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount);
+
+QJsonArray outagesAsJson(const raft::index::RunIndex& run);
+QJsonArray costsAsJson(const raft::index::RunIndex& run);
+
+} // namespace cli

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/index/actions.h"
+
+#include "raftcore/cluster/commands/commandcodec.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::index {
+
+using namespace trace;
+namespace command = cluster::command;
+
+namespace {
+
+template <class... Kind>
+bool isAnyOf(const auto& variant)
+{
+    return (std::holds_alternative<Kind>(variant) || ...);
+}
+
+} // namespace
+
+Actions::Actions() : m_dataCenters(std::make_shared<const DataCenters>())
+{
+    m_all.push_back({.dataCenters = m_dataCenters});
+}
+
+void Actions::observe(const Event& event)
+{
+    if (!m_now)
+        m_all.front().from = event.t;
+    if (std::exchange(m_now, event.t) != event.t)
+        m_given = {};
+    if (const auto* given = std::get_if<CommandGiven>(&event.body))
+        takeCommand(*given, event);
+    else if (const auto* began = std::get_if<FaultBegan>(&event.body))
+        begin(*began, event);
+    else if (const auto* healed = std::get_if<FaultHealed>(&event.body))
+        heal(healed->id, event);
+    else if (const auto* admin = std::get_if<AdminGiven>(&event.body); admin != nullptr && admin->dataCenters)
+        m_dataCenters = std::make_shared<const DataCenters>(*admin->dataCenters);
+}
+
+std::size_t Actions::positionAt(Time time, std::uint64_t n) const
+{
+    const auto later = std::partition_point(m_all.begin() + 1, m_all.end(), [&](const Action& each) {
+        return each.from <= time && each.event <= n;
+    });
+    return static_cast<std::size_t>(later - m_all.begin()) - 1;
+}
+
+std::uint64_t Actions::roundsOf(const Action& action, std::uint64_t n) const
+{
+    const auto beginning = [this](std::size_t position) { return m_faults[position].began; };
+    for (auto span = std::ranges::upper_bound(action.spans, n, {}, beginning);
+         span != action.spans.begin();) {
+        if (const std::optional<Repeat>& repeat = m_faults[*--span].repeat)
+            return repeat->every > Duration() ? repeat->round : 0;
+    }
+    return 0;
+}
+
+std::span<const std::size_t> Actions::healedIn(Time from, Time to) const
+{
+    const auto end = [this](std::size_t position) { return m_faults[position].to.value_or(Time()); };
+    const auto first = std::ranges::lower_bound(m_healed, from, {}, end);
+    return {first, std::ranges::upper_bound(first, m_healed.end(), to, {}, end)};
+}
+
+void Actions::takeCommand(const CommandGiven& given, const Event& event)
+{
+    const Result<cluster::Command> read = cluster::commandFromTrace(given.command);
+    m_given = {event.n, read ? cluster::faultBegunBy(*read) : std::nullopt};
+    if (!read)
+        return;
+    // What is set at the first instant is how the cluster was built, and no change.
+    const bool changesSettings = isAnyOf<command::Tune, command::SetRule, command::ElectionsByHand>(*read)
+        && event.t != m_all.front().from;
+    if (changesSettings
+        || isAnyOf<command::Transfer, command::TimeOutNode, command::AddNode, command::ChangeMembers,
+                   command::ForceRecovery>(*read))
+        m_all[actionOfInstant(event)].commands.push_back(given.command);
+}
+
+std::size_t Actions::actionOfInstant(const Event& event)
+{
+    if (m_all.size() == 1 || m_all.back().from != event.t)
+        m_all.push_back({.from = event.t,
+                         .event = m_given.event != 0 ? m_given.event : event.n,
+                         .dataCenters = m_dataCenters});
+    return m_all.size() - 1;
+}
+
+// A fault belongs to an earlier action if it is a later round, a crash that a fault of that node has led to, or what
+// is left of a fault that was healed on some links.
+std::optional<Actions::Origin> Actions::earlierOrigin(const FaultBegan& began) const
+{
+    if (const auto first = m_repeating.find(began.repeat ? began.repeat->id : 0); first != m_repeating.end())
+        return first->second;
+    if (m_given.fault)
+        return std::nullopt;
+    const auto leadsToIt = [&](const FaultSpan& earlier) {
+        if (!isAnyOf<fault::Down>(began.fault))
+            return earlier.healed > m_given.event && m_given.event != 0 && !targetOf(earlier.fault);
+        return targetOf(earlier.fault) == targetOf(began.fault)
+            && isAnyOf<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot>(earlier.fault);
+    };
+    std::optional<Origin> found;
+    const auto consider = [&](std::size_t position) {
+        if (const FaultSpan& earlier = m_faults[position]; leadsToIt(earlier))
+            found = {earlier.action, earlier.command};
+    };
+    for (const auto& [id, position] : m_acting)
+        consider(position);
+    std::ranges::for_each(healedIn(m_now.value_or(Time()), Time::max()), consider);
+    return found;
+}
+
+int Actions::freeLane() const
+{
+    std::array<bool, mostLanes> taken{};
+    for (const auto& [action, count] : m_open)
+        taken.at(static_cast<std::size_t>(m_all[action].lane)) = true;
+    return static_cast<int>(std::find(taken.begin(), taken.end() - 1, false) - taken.begin());
+}
+
+void Actions::begin(const FaultBegan& began, const Event& event)
+{
+    heal(began.id, event); // the same id again replaces it
+    const std::optional<Origin> earlier = earlierOrigin(began);
+    const Origin origin =
+        earlier ? *earlier : Origin{actionOfInstant(event), m_given.fault ? m_given.event : 0};
+    Action& action = m_all[origin.action];
+    if (action.spans.empty())
+        action.lane = freeLane();
+    m_lanes = std::max(m_lanes, action.lane + 1);
+
+    const bool repeats = began.repeat && began.repeat->every > Duration();
+    if (const Fault& asked = repeats ? m_given.fault.value_or(began.fault) : began.fault;
+        !earlier && std::ranges::count(action.faults, asked) == 0)
+        action.faults.push_back(asked);
+    if (repeats && m_repeating.try_emplace(began.repeat->id, origin).second)
+        ++m_open[origin.action];
+    ++m_open[origin.action];
+    action.until.reset();
+    action.ended = 0;
+    action.spans.push_back(m_faults.size());
+    m_acting[began.id] = m_faults.size();
+    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, action.lane, event.n, 0, began.repeat,
+                        origin.action, origin.command});
+}
+
+void Actions::heal(FaultId id, const Event& event)
+{
+    if (const auto repetition = m_repeating.extract(id))
+        release(repetition.mapped().action, event);
+    const auto acting = m_acting.extract(id);
+    if (!acting)
+        return;
+    FaultSpan& span = m_faults[acting.mapped()];
+    span.to = event.t;
+    span.healed = event.n;
+    m_healed.push_back(acting.mapped());
+    release(span.action, event);
+}
+
+void Actions::release(std::size_t action, const Event& event)
+{
+    if (--m_open[action] > 0)
+        return;
+    m_open.erase(action);
+    m_all[action].until = event.t;
+    m_all[action].ended = event.n;
+}
+
+} // namespace raft::index

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/trace/event.h"
+
+#include <map>
+#include <memory>
+#include <span>
+
+namespace raft::index {
+
+struct FaultSpan {
+    trace::FaultId id = 0;
+    trace::Fault fault;
+    Time from{};
+    std::optional<Time> to;              // none: it still acts
+    int lane = 0;                        // that of its action
+    std::uint64_t began = 0, healed = 0; // the events; 0 = not healed
+    std::optional<trace::Repeat> repeat{};
+    std::size_t action = 0;    // into Actions::all()
+    std::uint64_t command = 0; // the event of the one that is to blame; 0 = none
+
+    [[nodiscard]] bool actsAt(std::uint64_t n) const { return began <= n && (healed == 0 || n < healed); }
+};
+
+// What the user did to the cluster at one instant: faults, a transfer, a timeout by hand, or a change of members or
+// settings. Requests, healings and the handling of single packets are no actions.
+struct Action {
+    Time from{};
+    std::uint64_t event = 0;
+    std::vector<trace::Fault>
+        faults{}; // that it began. One that repeats is as it was asked for: "the leader".
+    std::vector<std::string> commands{}; // those that begin no fault, in JSON
+    std::vector<std::size_t> spans{}; // into Actions::faults(); with later rounds, and crashes that it led to
+    std::optional<Time> until{};      // when its last fault ended, and no round was left
+    std::uint64_t ended = 0;          // that event; 0 = it has not ended, or has no faults
+    int lane = 0;                     // Actions whose faults overlap in time have different lanes.
+    std::shared_ptr<const trace::DataCenters> dataCenters{}; // as they were then; never null
+
+    [[nodiscard]] bool actsAt(std::uint64_t n) const
+    {
+        return !spans.empty() && event <= n && (ended == 0 || n < ended);
+    }
+};
+
+// The actions of a run, and the faults that they began.
+class Actions {
+public:
+    static constexpr int mostLanes = 8; // Further actions share the last lane.
+
+    Actions();
+    void observe(const trace::Event& event); // each one but the routine, in order
+
+    // The first one is empty, and stands for the time before any action.
+    [[nodiscard]] const std::vector<Action>& all() const { return m_all; }
+    [[nodiscard]] std::size_t positionAt(Time time,
+                                         std::uint64_t n = UINT64_MAX) const; // of the latest by then
+    [[nodiscard]] std::uint64_t roundsOf(const Action& action, std::uint64_t n) const; // 0 unless it repeats
+
+    [[nodiscard]] const std::vector<FaultSpan>& faults() const { return m_faults; }
+    [[nodiscard]] const std::map<trace::FaultId, std::size_t>& acting() const { return m_acting; }
+    // The positions of those that ended in a period, both ends included.
+    [[nodiscard]] std::span<const std::size_t> healedIn(Time from, Time to) const;
+    [[nodiscard]] int lanes() const { return m_lanes; }
+
+private:
+    struct Given { // the latest command of this instant
+        std::uint64_t event = 0;
+        std::optional<trace::Fault> fault{};
+    };
+    struct Origin {
+        std::size_t action = 0;
+        std::uint64_t command = 0;
+    };
+
+    void takeCommand(const trace::CommandGiven& given, const trace::Event& event);
+    void begin(const trace::FaultBegan& began, const trace::Event& event);
+    void heal(trace::FaultId id, const trace::Event& event);
+    void release(std::size_t action, const trace::Event& event);
+    std::size_t actionOfInstant(const trace::Event& event);
+    [[nodiscard]] std::optional<Origin> earlierOrigin(const trace::FaultBegan& began) const;
+    [[nodiscard]] int freeLane() const;
+
+    std::vector<Action> m_all;
+    std::vector<FaultSpan> m_faults;
+    std::vector<std::size_t> m_healed;              // into m_faults, in the order of their ends
+    std::map<trace::FaultId, std::size_t> m_acting; // into m_faults
+    std::map<trace::FaultId, Origin> m_repeating;   // by the id of the repetition
+    std::map<std::size_t, std::size_t> m_open;      // how many faults and repetitions each action still has
+    std::shared_ptr<const trace::DataCenters> m_dataCenters;
+    std::optional<Time> m_now;
+    Given m_given;
+    int m_lanes = 1;
+};
+
+} // namespace raft::index

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/index/waitwatch.h"
+
+#include <algorithm>
+
+namespace raft::index {
+
+using namespace trace;
+using How = LeaderLoss::How;
+
+namespace {
+
+bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
+{
+    return std::ranges::find(nodes, node) != nodes.end();
+}
+
+std::optional<How> resignationFor(const Why& reason)
+{
+    if (std::holds_alternative<why::ConfigurationChanged>(reason))
+        return How::Removed;
+    return std::holds_alternative<why::QuorumLost>(reason) ? std::optional(How::SteppedDown) : std::nullopt;
+}
+
+} // namespace
+
+void WaitWatch::forgetLinks()
+{
+    m_judge.reset();
+    m_quorum.reset();
+    m_reaches.clear();
+    m_reachesMajority.clear();
+    m_canLead.clear();
+}
+
+void WaitWatch::take(const Event& event)
+{
+    const EventClass type{event.body.index()};
+    if (type.is<Started, Stopped, Paused, Resumed, ConfigurationTaken, FaultBegan, FaultHealed,
+                RuleSwitched>())
+        forgetLinks();
+    if (type.is<EntryAppended, SnapshotNoted, TermChanged, RoleChanged>())
+        m_canLead.clear();
+    if (type.is<TermChanged, RoleChanged>())
+        m_quorum.reset();
+    if (type.is<Stopped, RoleChanged>())
+        m_transfers.erase(event.node);
+
+    if (const auto* role = std::get_if<RoleChanged>(&event.body); role != nullptr && !event.node.isEmpty()) {
+        if (role->from == Role::Learner || role->to == Role::Learner)
+            forgetLinks();
+        if (role->to == Role::Leader)
+            m_offices[event.node] = {node(event.node).endOfLog};
+        else if (role->from == Role::Leader)
+            m_offices[event.node].resigned = resignationFor(role->why);
+    } else if (const auto* transfer = std::get_if<TransferChanged>(&event.body)) {
+        if (transfer->what == TransferChanged::What::Begun)
+            m_transfers[event.node] = transfer->to;
+        else if (transfer->what == TransferChanged::What::GivenUp)
+            m_transfers.erase(event.node);
+    } else if (const auto* vote = std::get_if<VoteDecided>(&event.body)) {
+        const bool isForLeader = std::holds_alternative<why::LeaderAlive>(vote->why)
+            || std::holds_alternative<why::Started>(vote->why);
+        if (m_election && vote->pre && !vote->granted && isForLeader && vote->term == m_election->term)
+            m_election->peer = event.node;
+    }
+}
+
+const Judge& WaitWatch::judge()
+{
+    return m_judge ? *m_judge : m_judge.emplace(m_cluster.judge());
+}
+
+bool WaitWatch::reaches(const NodeId& node, const NodeId& member)
+{
+    const auto [ruling, isNew] = m_reaches.try_emplace({node, member});
+    if (isNew)
+        ruling->second = this->node(node).configuration->isMember(member) && judge().reaches(node, member);
+    return ruling->second;
+}
+
+bool WaitWatch::takesPartInElections(const NodeId& node)
+{
+    const auto reachesMajority = [this](const NodeId& id) {
+        const auto [ruling, isNew] = m_reachesMajority.try_emplace(id);
+        if (isNew) {
+            const auto isReached = [&](const NodeId& voter) { return judge().reaches(id, voter); };
+            ruling->second = judge().acknowledges(id, id).isInTouch()
+                && judge().count(id, *this->node(id).configuration, isReached).isEnough();
+        }
+        return ruling->second;
+    };
+    const auto connects = [&](const NodeId& id) { return reachesMajority(id) && reaches(id, node); };
+    return reachesMajority(node) || std::ranges::any_of(m_timeline->nodes(), connects, &NodeLife::id)
+        || std::ranges::none_of(m_timeline->nodes(), reachesMajority, &NodeLife::id);
+}
+
+// ------------------------------------------------------------ under a leader that can commit
+
+bool WaitWatch::isSlowLink(const NodeId& leader, const NodeId& peer)
+{
+    return peer != leader
+        && (judge().links().effectOn(leader, peer, MessageKind::AppendEntries).state != LinkState::Working
+            || judge().links().effectOn(peer, leader, MessageKind::EntriesAccepted).state
+                != LinkState::Working);
+}
+
+const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
+{
+    if (m_quorum && m_quorum->leader == leader)
+        return *m_quorum;
+    Quorum& quorum = m_quorum.emplace(Quorum{leader});
+    const Configuration& members = *node(leader).configuration;
+    for (const NodeObstacle& voter : judge().canCommit(leader, members).voters) {
+        if (!voter.counts() && voter.obstacle != Obstacle::FailingDisk)
+            continue;
+        quorum.voters.push_back(voter.node);
+        if (std::ranges::any_of(judge().links().all(), [&](const Fault* what) {
+                return std::holds_alternative<fault::SlowDisk>(*what) && targetOf(*what) == voter.node;
+            }))
+            quorum.slowDisks.push_back(voter.node);
+        if (isSlowLink(leader, voter.node))
+            quorum.slowLinks.push_back(voter.node);
+    }
+    // Slow disks or links matter only if the leader cannot do without them.
+    const auto doesWithout = [&](const std::vector<NodeId>& some, const std::vector<NodeId>& others) {
+        const auto isLeft = [&](const NodeId& id) {
+            return isAmong(quorum.voters, id) && !isAmong(some, id) && !isAmong(others, id);
+        };
+        return judge().count(leader, members, isLeft).isEnough();
+    };
+    const bool needsDisks = !doesWithout(quorum.slowDisks, {}),
+               needsLinks = !doesWithout(quorum.slowLinks, {});
+    if (!needsDisks && !needsLinks && !doesWithout(quorum.slowDisks, quorum.slowLinks))
+        return quorum;
+    if (!needsDisks)
+        quorum.slowDisks.clear();
+    if (!needsLinks)
+        quorum.slowLinks.clear();
+    return quorum;
+}
+
+Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
+{
+    m_election.reset();
+    const Node own = node(leader);
+    Wait wait{.kind = Wait::Kind::Commit, .term = own.term, .node = leader};
+    if (const auto transfer = m_transfers.find(leader); transfer != m_transfers.end()) {
+        wait.kind = Wait::Kind::Transfer;
+        wait.peer = transfer->second;
+        return wait;
+    }
+    if (!own.oldestUncommitted) {
+        wait.peer = writer;
+        return wait;
+    }
+
+    // By Log Matching, the end of a follower's log tells whether it has everything before the entry that waits.
+    const Quorum& quorum = quorumOf(leader);
+    const Index previous = own.oldestUncommitted->index.previous();
+    const auto [inheritedTerm, inherited] = m_offices[leader].inherited;
+    const Term previousTerm = previous <= inherited ? inheritedTerm : own.term;
+    std::vector<NodeId> ready;
+    std::optional<std::pair<Term, Index>> nearest;
+    NodeId behind;
+    for (const NodeId& voter : quorum.voters) {
+        const std::pair<Term, Index> end = node(voter).endOfLog;
+        if (end.second >= previous && (end.first == previousTerm || end.first == own.term)) {
+            ready.push_back(voter);
+        } else if (end > nearest) {
+            nearest = end;
+            behind = voter;
+        }
+    }
+    const auto isReady = [&ready](const NodeId& voter) { return isAmong(ready, voter); };
+    if (nearest && !judge().count(leader, *own.configuration, isReady).isEnough()) {
+        wait.kind = Wait::Kind::Repair;
+        wait.peer = behind;
+        return wait;
+    }
+    wait.disks = quorum.slowDisks;
+    wait.links = quorum.slowLinks;
+    return wait;
+}
+
+// ------------------------------------------------------------ without one
+
+bool WaitWatch::canLead(const NodeId& id)
+{
+    const auto [ruling, isNew] = m_canLead.try_emplace(id);
+    if (isNew) {
+        const Configuration& members = *node(id).configuration;
+        ruling->second = members.isVoter(id) && judge().canWin(id, members).isPossible()
+            && judge().canCommitOnceElected(id, members).isPossible();
+    }
+    return ruling->second;
+}
+
+// The pre-vote of a node that cannot win changes nothing, but its candidacy uses up a term.
+Wait WaitWatch::latestCampaign(Term after)
+{
+    Wait latest{.kind = Wait::Kind::Election, .term = after};
+    for (const NodeLife& life : m_timeline->nodes()) {
+        const Span& now = life.spans.back();
+        if (now.standing == Standing::PreCandidate && now.term.next() > latest.term && canLead(life.id))
+            latest = {.kind = latest.kind, .term = now.term.next(), .node = life.id};
+        else if (now.standing == Standing::Candidate && now.term > latest.term
+                 && takesPartInElections(life.id))
+            latest = {.kind = latest.kind, .term = now.term, .node = life.id};
+    }
+    return latest;
+}
+
+// A leader that cannot commit, but whose heartbeats reach every node that could replace it.
+NodeId WaitWatch::stuckLeader()
+{
+    const std::optional<NodeId>& leader = m_timeline->leadership().claims().back().leader;
+    if (!leader || !judge().acknowledges(*leader, *leader).isInTouch())
+        return {};
+    const bool holdsAll = std::ranges::all_of(m_timeline->nodes(), [&](const NodeLife& life) {
+        return life.id == *leader || !canLead(life.id)
+            || (node(life.id).term <= node(*leader).term
+                && judge().links().effectOn(*leader, life.id, MessageKind::Heartbeat).stoppedBy == nullptr);
+    });
+    return holdsAll ? *leader : NodeId();
+}
+
+Wait WaitWatch::waitWithoutLeader()
+{
+    const Term won = m_timeline->leadership().reigns().back().term;
+    if (m_election && m_election->term <= won)
+        m_election.reset();
+    if (std::ranges::none_of(m_timeline->nodes(),
+                             [this](const NodeLife& life) { return canLead(life.id); })) {
+        m_election.reset();
+        return {};
+    }
+    if (Wait campaign = latestCampaign(m_election ? m_election->term : won); !campaign.node.isEmpty())
+        m_election = std::move(campaign);
+    return m_election ? *m_election : Wait{.kind = Wait::Kind::Timeout, .term = won, .node = stuckLeader()};
+}
+
+LeaderLoss WaitWatch::lossOf(const NodeId& leader, Term term)
+{
+    LeaderLoss loss{.leader = leader, .term = term};
+    const Node own = node(leader);
+    const Ruling ruling = judge().canCommit(leader, *own.configuration);
+    const auto isEnoughWithout = [&](std::initializer_list<Obstacle> obstacles) {
+        const auto counts = [&](const NodeId& id) {
+            const NodeObstacle voter = judge().acknowledges(id, leader);
+            return voter.counts() || std::ranges::count(obstacles, voter.obstacle) > 0;
+        };
+        return judge().count(leader, *own.configuration, counts).isEnough();
+    };
+    if (ruling.own.obstacle >= Obstacle::Paused) {
+        loss.how = ruling.own.obstacle == Obstacle::Down ? How::Crashed : How::Paused;
+    } else if (const auto transfer = m_transfers.find(leader); transfer != m_transfers.end()) {
+        loss.how = How::HandedOver;
+        loss.by = transfer->second;
+    } else if (const std::optional<How> resigned = m_offices[leader].resigned) {
+        loss.how = *resigned;
+    } else if (own.term > term || isEnoughWithout({Obstacle::LaterTerm})) {
+        loss.how = How::Deposed;
+        loss.higherTerm = own.term;
+        for (const NodeId& voter :
+             own.term > term ? std::vector<NodeId>() : ruling.votersWith(Obstacle::LaterTerm))
+            loss.higherTerm = std::max(loss.higherTerm, node(voter).term);
+        const auto& elections = m_timeline->leadership().elections();
+        if (const auto began = elections.find(loss.higherTerm);
+            began != elections.end() && !began->second.ballots.empty())
+            loss.by = began->second.ballots.front().candidate;
+    } else {
+        const bool isOfLinks =
+            isEnoughWithout({Obstacle::LaterTerm, Obstacle::RequestsStopped, Obstacle::RepliesStopped});
+        loss.how = isOfLinks ? How::CutOff : How::LostVoters;
+    }
+    return loss;
+}
+
+} // namespace raft::index
