@@ -77,9 +77,9 @@ QJsonValue microsecondsOrNull(std::optional<raft::Duration> length)
 QJsonObject groupJson(const odds::Incident& incident, const odds::Group& group)
 {
     QJsonObject winners, reasons;
-    for (const auto& [node, obstacle] : incident.obstacles) {
+    for (const auto& [node, possible] : incident.obstacles) {
         winners[QString(ui::text::of(node))] = static_cast<qint64>(group.winsOf(node));
-        if (group.winsOf(node) == 0 && !obstacle.isEmpty())
+        if (const raft::Text obstacle = group.obstacleOf(node, incident); !obstacle.isEmpty())
             reasons[QString(ui::text::of(node))] = QString(obstacle);
     }
     return {{QStringLiteral("value"), QString::fromStdString(group.value.name())},

@@ -149,10 +149,11 @@ void OddsPane::fillTable()
                 m_table->selectRow(row);
         }
         apply->setText(tr("Apply"));
+        apply->setEnabled(group.value.command().has_value());
         m_table->setItem(row, buttons, new QTableWidgetItem);
         m_table->item(row, buttons)->setSizeHint(apply->sizeHint());
         m_table->resizeRowToContents(row); // The cell's padding lies around the button.
-        apply->setAccessibleName(tr("Apply %1 to the cluster").arg(QString(group.value.words())));
+        apply->setAccessibleName(tr("Apply %1 to the cluster").arg(QString(cells.front())));
     }
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + 2 * m_table->frameWidth()
                             + std::min(maxShownRows, m_table->rowCount()) * m_table->rowHeight(0));

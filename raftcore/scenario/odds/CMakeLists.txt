@@ -4,8 +4,10 @@ raftarium_library(raftcore_odds COLD
     commandhistory.cpp commandhistory.h
     incident.cpp incident.h
     measureddelays.cpp measureddelays.h
+    obstacles.cpp obstacles.h
     odds.cpp odds.h
     oddswords.cpp oddswords.h
+    repair.cpp repair.h
     repetition.cpp repetition.h
     startingdisks.cpp startingdisks.h
     variation.cpp variation.h

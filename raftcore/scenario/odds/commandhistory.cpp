@@ -49,7 +49,8 @@ void CommandHistory::add(const trace::Event& event, cluster::Command command, tr
     const bool isOfLatest = m_latest.at == event.t;
     command.action = isOfLatest ? m_latest.command.action : 0;
     m_commands.push_back({isOfLatest ? m_latest.n : event.n, event.t, std::move(command), repeat,
-                          std::exchange(m_lastInput, std::nullopt) == event.t});
+                          std::exchange(m_lastInput, std::nullopt) == event.t,
+                          isOfLatest && m_latest.endsFault});
 }
 
 void CommandHistory::take(const trace::Event& event, const trace::CommandGiven& given)
@@ -88,6 +89,11 @@ void CommandHistory::take(const trace::Event& event, const trace::FaultHealed& h
     } else if (const auto fault = m_faults.extract(healed.id); fault && isAsked) {
         add(event, command::HealSame{fault.mapped()});
     }
+    if (m_latest.at != event.t)
+        return;
+    m_latest.endsFault = true;
+    for (auto each = m_commands.rbegin(); each != m_commands.rend() && each->n == m_latest.n; ++each)
+        each->endsFault = true;
 }
 
 } // namespace raft::odds

@@ -15,6 +15,7 @@ public:
         cluster::Command command;
         trace::FaultId repeat = 0; // if it is a round of a fault that repeats
         bool followsInput = false; // A node had an input at this instant, after the previous command.
+        bool endsFault = false;    // It heals a fault, or replaces one.
     };
     struct Repeating {
         cluster::command::Inflict asked;

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/odds/incident.h"
 
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/why/ending.h"
+#include "raftcore/analysis/why/evidence.h"
 #include "raftcore/analysis/why/outagewords.h"
-#include "raftcore/analysis/why/predictions.h"
 #include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/odds/commandhistory.h"
 #include "raftcore/scenario/odds/measureddelays.h"
+#include "raftcore/scenario/odds/obstacles.h"
+#include "raftcore/scenario/odds/repair.h"
 #include "raftcore/scenario/odds/startingdisks.h"
 
 #include <algorithm>
@@ -150,7 +153,8 @@ public:
             std::max(slowestHop(m_made.options, m_at.start), slowestHop(m_made.options, m_at.before));
         findCutOff();
         findHorizon();
-        findObstacles();
+        m_made.obstacles = findObstacles(m_made, m_at, *m_history, *m_run);
+        m_made.repair = findRepair(m_made);
         return std::move(m_made);
     }
 
@@ -265,8 +269,8 @@ private:
         for (const CommandHistory::Given& each : m_given.commands()) {
             if (each.n > m_at.start.n) {
                 if (each.repeat == 0 || each.at <= m_made.at)
-                    m_made.steps.push_back(
-                        {each.at - m_made.at, each.command, each.n > m_at.before.n, each.followsInput});
+                    m_made.steps.push_back({each.at - m_made.at, each.command, each.n > m_at.before.n,
+                                            each.followsInput, each.endsFault});
             } else if (const auto* stream = std::get_if<command::AppendStream>(&each.command)) {
                 streams[stream->client] = *stream;
             } else if (const auto* client = std::get_if<command::ConfigureClient>(&each.command)) {
@@ -357,22 +361,6 @@ private:
                 until = active.repeat ? until : std::max(until, active.until.value_or(until));
         }
         m_made.horizon = until - m_made.at;
-    }
-
-    // The judge rules just before the user's own election was won, when all repairs had been made.
-    void findObstacles()
-    {
-        const trace::ClusterState& state =
-            m_made.outage.won ? m_history->stateAfter(m_made.outage.won->event - 1) : m_at.end;
-        const ui::why::Evidence evidence(state, state.t, m_history->store(), *m_run);
-        for (const trace::NodeState& node : state.nodes) {
-            ui::why::Draft draft(evidence);
-            tellLosers(draft, {node.id});
-            if (const trace::ActiveFault* held = ui::why::faultOf<fault::HoldTimer>(state, node.id))
-                tellFault(draft, held->fault);
-            const std::optional<ui::why::Claim> verdict = draft.finish().verdict;
-            m_made.obstacles[node.id] = verdict ? inWords(*verdict, evidence).toText() : Text();
-        }
     }
 
     trace::History* m_history;

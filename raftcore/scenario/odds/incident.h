@@ -6,6 +6,8 @@
 #include "raftcore/text/text.h"
 #include "raftcore/trace/history.h"
 
+#include <set>
+
 // Repeats the incident behind an outage with other random numbers (docs/lab.md).
 //
 // A repetition is a short, fresh run. A fork would not do: its followers keep the timeouts that they have drawn, so the
@@ -29,6 +31,21 @@ struct Step {
     bool isOfIncident = false; // It is left out if the incident does not happen.
     bool followsInput =
         false; // It comes last at its instant, as after a step or a restart. Otherwise it comes first.
+    bool endsFault = false;
+};
+
+// Why a node cannot win, whatever the random numbers are. Group::obstacleOf() checks its conditions.
+struct Obstacle {
+    Text words{};             // empty if there is no such reason
+    Duration lasts{};         // from the incident; a timed fault ends then, and the obstacle may end with it
+    bool needsOldLog = false; // Any new leader can end it, by sending entries to the node.
+    std::set<std::pair<Rule, bool>> liftedBy{}; // With such a rule on or off, the node may win.
+};
+
+// The end of a fault that an outage had to wait for.
+struct Repair {
+    Duration at{};         // from the incident
+    bool isByUser = false; // Otherwise the fault's time was over.
 };
 
 // All that a repetition needs of the user's run. It does not refer to that run.
@@ -52,8 +69,9 @@ struct Incident {
     index::Outage outage;             // the user's own
     Duration length{};                // of that outage, so far
     bool hasMeasuredDelays = false;
-    Text story;                       // of the user's outage
-    std::map<NodeId, Text> obstacles; // of every node: why it cannot win, or nothing
+    Text story;                           // of the user's outage
+    std::map<NodeId, Obstacle> obstacles; // of every node
+    std::optional<Repair> repair;
 };
 
 // `run` is the full index of the history's trace, and has the outage. The error names what cannot be carried over.

@@ -38,6 +38,20 @@ std::size_t Group::winsOf(const NodeId& node) const
     return count([&node](const Trial& trial) { return trial.winner == node; });
 }
 
+Text Group::obstacleOf(const NodeId& node, const Incident& incident) const
+{
+    const Obstacle& obstacle = incident.obstacles.at(node);
+    // The margin keeps a few short repetitions from hiding that a longer one would outlast the obstacle.
+    const Duration margin = value.timeout ? value.timeout->second : incident.tuning.electionTimeoutMax;
+    const auto refutesIt = [&](const Trial& trial) {
+        return trial.winner == node || (obstacle.needsOldLog && trial.hasInterimLeader)
+            || trial.timeAfter(Duration()) > obstacle.lasts - margin;
+    };
+    if (std::ranges::any_of(trials, refutesIt) || (value.rule && obstacle.liftedBy.contains(*value.rule)))
+        return {};
+    return obstacle.words;
+}
+
 std::optional<Duration> Group::quietLossPerMinute() const
 {
     if (quiet.observed == Duration())
@@ -51,7 +65,11 @@ Experiment::Experiment(Incident incident, std::vector<Value> values, std::uint64
     , m_trials(trials)
     , m_seed(seed)
 {
-    values.resize(std::max<std::size_t>(values.size(), 1));
+    const auto onlyLooksOwn = [this](const Value& value) {
+        return value.isCommonIn(m_incident) && !value.isOwnIn(m_incident);
+    };
+    if (values.empty() || std::ranges::any_of(values, onlyLooksOwn))
+        values.emplace_back();
     for (const Value& value : values)
         m_groups.push_back({value});
 }
@@ -80,7 +98,7 @@ bool Experiment::run(std::uint64_t jobs, const IsCanceled& isCanceled,
         Group& group = *work.group;
         const Trial trial = runTrial(work.incident, m_seed, number, isCanceled);
         QuietTime quiet;
-        if (group.value != Value() && trial.number % trialsPerQuietRun == 1)
+        if (m_groups.front().value != Value() && trial.number % trialsPerQuietRun == 1)
             quiet =
                 runQuietly(work.incident, trial.seed + 1, m_incident.tuning.electionTimeoutMax, isCanceled);
         if (isCanceled && isCanceled())

@@ -19,6 +19,8 @@ struct Group {
     [[nodiscard]] std::size_t count(const std::function<bool(const Trial&)>& counts) const;
     [[nodiscard]] std::size_t unfinished() const;
     [[nodiscard]] std::size_t winsOf(const NodeId& node) const;
+    // Why the node cannot win. It is empty unless the reason holds throughout every repetition.
+    [[nodiscard]] Text obstacleOf(const NodeId& node, const Incident& incident) const;
     [[nodiscard]] std::optional<Duration> quietLossPerMinute() const;
     friend bool operator==(const Group&, const Group&) = default;
 };
@@ -29,6 +31,7 @@ inline constexpr std::uint64_t usualTrials = 1'000;
 class Experiment {
 public:
     // The values must be sound (checkValues). Without any, the run's own settings make the only group.
+    // They make the last one if a value looks like the user's, but overrides some of those settings.
     Experiment(Incident incident, std::vector<Value> values, std::uint64_t trials, std::uint64_t seed);
 
     // The results do not depend on the number of threads. Each of them calls the two functions. False if canceled.

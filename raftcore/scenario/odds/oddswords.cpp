@@ -22,8 +22,41 @@ Text shareOf(std::size_t count, const Group& group)
     return Tr::tr("%1%", "a share").arg(Text::shortDecimal(percent, decimals));
 }
 
+// The wait for a repair is the same in every repetition, so only the election after it is compared.
+Text repairWords(const Incident& incident, const Repair& repair, const Group& group)
+{
+    const Time repaired = incident.at + repair.at;
+    const Duration wait = repaired - incident.outage.from;
+    Text words = (repair.isByUser ? Tr::tr("Yours lasted until you healed it after %1.")
+                                  : Tr::tr("Yours lasted until the fault ended after %1."))
+                     .arg(duration(wait));
+    const std::size_t waiting =
+        group.count([&](const Trial& trial) { return trial.timeAfter(repair.at).has_value(); });
+    addSentence(words,
+                waiting == group.trials.size() ? Tr::tr("That was not luck.")
+                                               : Tr::tr("%1 do not last that long.", "a share")
+                                                     .arg(shareOf(group.trials.size() - waiting, group)));
+    if (!incident.outage.won || incident.outage.won->at <= repaired)
+        return words;
+    const Duration recovery = incident.length - wait;
+    std::vector<Duration> recoveries;
+    for (const Trial& trial : group.trials) {
+        if (const std::optional<Duration> after = trial.timeAfter(repair.at))
+            recoveries.push_back(*after);
+    }
+    std::ranges::sort(recoveries);
+    addSentence(words,
+                recoveries.empty()
+                    ? Tr::tr("The election after that took %1.").arg(duration(recovery))
+                    : Tr::tr("The election after that took %1, and typically takes %2.")
+                          .arg(duration(recovery), duration(recoveries[(recoveries.size() - 1) / 2])));
+    return words;
+}
+
 Text ownRank(const Incident& incident, const Group& group)
 {
+    if (incident.repair)
+        return repairWords(incident, *incident.repair, group);
     const Text length = duration(incident.length);
     const std::size_t shorter =
         group.count([&](const Trial& trial) { return trial.length && *trial.length < incident.length; });
@@ -133,6 +166,12 @@ Text verdictWords(const Incident& incident, const Group& group)
     Text words = group.value == Value()
         ? Text()
         : Tr::tr("%1: %2.").arg(settingWords(group.value), group.value.words());
+    TextList overridden;
+    for (const NodeId& node : group.value.overriddenNodes(incident))
+        overridden.push_back(ui::text::of(node));
+    if (!overridden.empty())
+        addSentence(words,
+                    Tr::tr("This overrides what you set for %1.", "nodes").arg(Text::list(overridden)));
     if (group.value.isOwnIn(incident))
         addSentence(words, ownRank(incident, group));
     const Text limit = duration(timeLimit(withValue(incident, group.value)));
@@ -164,7 +203,8 @@ TextList detailWords(const Incident& incident, const Group& group)
 {
     TextList lines, winners, unlucky;
     Text reasons;
-    for (const auto& [node, obstacle] : incident.obstacles) {
+    for (const auto& [node, possible] : incident.obstacles) {
+        const Text obstacle = group.obstacleOf(node, incident);
         if (const std::size_t wins = group.winsOf(node); wins > 0)
             winners.push_back(Tr::tr("%1 in %2", "a node wins in a share of the runs")
                                   .arg(ui::text::of(node), shareOf(wins, group)));
@@ -175,10 +215,12 @@ TextList detailWords(const Incident& incident, const Group& group)
     }
     if (!winners.empty())
         lines.push_back(Tr::tr("Who wins: %1.").arg(Text::list(winners)));
-    if (!winners.empty() && !unlucky.empty())
-        addSentence(reasons, Tr::tr("%1 could win, but never did.").arg(Text::list(unlucky)));
     if (!reasons.isEmpty() && (!winners.empty() || unlucky.empty()))
         lines.push_back(Tr::tr("Who never wins: %1").arg(reasons));
+    if (!winners.empty() && !unlucky.empty())
+        lines.push_back(
+            Tr::tr("%1 won none of the %Ln repetitions.", nullptr, static_cast<int>(group.trials.size()))
+                .arg(Text::list(unlucky)));
     if (const std::size_t kept = group.count(
             [](const Trial& trial) { return trial.length > Duration() && trial.winner.isEmpty(); });
         kept > 0)
@@ -218,8 +260,8 @@ TextList rowOf(const Incident& incident, const Group& group)
         return length ? duration(*length) : "> " + duration(timeLimit(withValue(incident, group.value)));
     };
     const std::optional<Duration> price = group.quietLossPerMinute();
-    return {group.value.isOwnIn(incident) ? Tr::tr("%1 (yours)", "a value").arg(group.value.words())
-                                          : group.value.words(),
+    const Text name = group.value == Value() ? Tr::tr("as recorded", "a value") : group.value.words();
+    return {group.value.isOwnIn(incident) ? Tr::tr("%1 (yours)", "a value").arg(name) : name,
             lengthAt(50),
             lengthAt(99),
             shareOf(group.count(&Trial::hasSplitVote), group),

@@ -87,9 +87,9 @@ private:
     const IsCanceled* m_isCanceled;
 };
 
-void measure(MeasuredLab& lab, const Incident& incident, Trial& trial)
+void measure(MeasuredLab& lab, const Incident& incident, Duration limit, Trial& trial)
 {
-    const Time at = trial.from;
+    const Time at = trial.incidentAt;
     const Time latest = at + watchTime(incident);
     const auto counted = [&]() -> const index::Outage* {
         const index::Outages& all = lab.timeline().outages();
@@ -98,7 +98,7 @@ void measure(MeasuredLab& lab, const Incident& incident, Trial& trial)
         return first != all.end() && first->from <= latest ? &*first : nullptr;
     };
     // An outage may go on at the instant at which it seemed to end, and a stall shows only after a timeout.
-    lab.runUntil(at + timeLimit(incident), [&] {
+    lab.runUntil(at + limit, [&] {
         const index::Outage* found = counted();
         return lab.now() > (found != nullptr ? found->until.value_or(Time::max())
                                              : latest + 2 * incident.tuning.electionTimeoutMax);
@@ -110,6 +110,8 @@ void measure(MeasuredLab& lab, const Incident& incident, Trial& trial)
         return;
     }
     trial.from = outage->from;
+    trial.hasInterimLeader =
+        lab.timeline().leadership().reigns().size() > (outage->until && outage->won ? 2U : 1U);
     if (outage->until) {
         trial.length = *outage->until - outage->from;
         if (!outage->won) // The leader has stayed, so the terms of other nodes did not matter.
@@ -134,6 +136,14 @@ Duration patience(const Incident& incident)
 }
 
 } // namespace
+
+std::optional<Duration> Trial::timeAfter(Duration time) const
+{
+    const Time end = length ? from + *length : stoppedAt;
+    if (length == Duration() || end < incidentAt + time)
+        return std::nullopt;
+    return end - (incidentAt + time);
+}
 
 Duration watchTime(const Incident& incident)
 {
@@ -203,12 +213,13 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed)
 }
 
 Trial runTrial(const Incident& incident, std::uint64_t seed, std::uint64_t number,
-               const IsCanceled& isCanceled)
+               const IsCanceled& isCanceled, std::optional<Duration> limit)
 {
     Trial trial{.number = number};
     for (std::uint64_t attempt = 1;; ++attempt) {
         trial.seed = coinBelow(drawCoin(seed, CoinStream::Trial, attempt, number), seedLimit);
         Repetition repetition = repetitionOf(incident, trial.seed);
+        trial.incidentAt = repetition.incidentAt;
         trial.from = repetition.incidentAt;
         MeasuredLab lab(std::move(repetition.options), incident.options.electionTimeoutMax, isCanceled);
         lab.runUntil(trial.from - Duration(1));
@@ -216,7 +227,7 @@ Trial runTrial(const Incident& incident, std::uint64_t seed, std::uint64_t numbe
         const bool isCalm = leaderships.size() == 1 && !leaderships.front().to;
         trial.wasDisturbed = trial.wasDisturbed || !isCalm;
         if (isCalm || attempt == maxAttempts) {
-            measure(lab, incident, trial);
+            measure(lab, incident, limit.value_or(timeLimit(incident)), trial);
             return trial;
         }
     }

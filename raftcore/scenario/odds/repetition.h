@@ -16,20 +16,26 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed);
 struct Trial {
     std::uint64_t number = 0; // from 1
     std::uint64_t seed = 0;   // of its repetition
+    Time incidentAt{};
     Time from{};
     std::optional<Duration> length{}; // none: it had not ended at `stoppedAt`; 0: there was no outage
     Time stoppedAt{};
     std::size_t terms = 0; // of its elections
     bool hasSplitVote = false;
-    NodeId winner{};           // empty if no election ended it
-    bool losesWinner = false;  // It is deposed before it has committed, so another outage follows.
-    bool wasDisturbed = false; // Its first attempt had lost the leader before the incident.
+    NodeId winner{};               // empty if no election ended it
+    bool losesWinner = false;      // It is deposed before it has committed, so another outage follows.
+    bool wasDisturbed = false;     // Its first attempt had lost the leader before the incident.
+    bool hasInterimLeader = false; // Another node was elected before the winner, and did not last.
+
+    // How long the outage went on after a time that counts from the incident. None if it had ended, or did not occur.
+    [[nodiscard]] std::optional<Duration> timeAfter(Duration time) const;
     friend bool operator==(const Trial&, const Trial&) = default;
 };
 
 using IsCanceled = std::function<bool()>; // The result of a canceled run means nothing.
+// It stops at the latest at `limit` after the incident, which is timeLimit() by default.
 Trial runTrial(const Incident& incident, std::uint64_t seed, std::uint64_t number,
-               const IsCanceled& isCanceled);
+               const IsCanceled& isCanceled, std::optional<Duration> limit = {});
 
 Duration watchTime(
     const Incident& incident); // An outage counts if it begins within this time after the incident.

@@ -65,9 +65,59 @@ void overrule(cluster::Command& given, const Value& value)
         set->on = value.rule->second;
 }
 
+std::vector<const cluster::Command*> commandsOf(const Incident& incident)
+{
+    std::vector<const cluster::Command*> all;
+    all.reserve(incident.nodeSettings.size() + incident.steps.size());
+    for (const cluster::Command& each : incident.nodeSettings)
+        all.push_back(&each);
+    for (const Step& step : incident.steps)
+        all.push_back(&step.command);
+    return all;
+}
+
+bool sets(const cluster::command::Tune& tune, std::string_view field)
+{
+    return !tune.dataCenters && (tune.only.empty() || std::ranges::count(tune.only, field) > 0);
+}
+
+// If the command gives the varied setting another value, this is its node, which is empty for all nodes.
+std::optional<NodeId> nodeWithOtherValue(const cluster::Command& given, const Value& value)
+{
+    if (const auto* tune = std::get_if<cluster::command::Tune>(&given); tune != nullptr && value.timeout) {
+        if ((sets(*tune, "electionTimeoutMinUs") && tune->tuning.electionTimeoutMin != value.timeout->first)
+            || (sets(*tune, "electionTimeoutMaxUs")
+                && tune->tuning.electionTimeoutMax != value.timeout->second))
+            return tune->node;
+    }
+    const auto* set = std::get_if<cluster::command::SetRule>(&given);
+    if (set != nullptr && value.rule && set->rule == value.rule->first && set->on != value.rule->second)
+        return set->node;
+    return std::nullopt;
+}
+
+bool holdsIn(const Value& value, const RaftTuning& tuning, const RuleBook& rules)
+{
+    if (value.timeout)
+        return *value.timeout == std::pair(tuning.electionTimeoutMin, tuning.electionTimeoutMax);
+    return !value.rule || rules.isOn(value.rule->first) == value.rule->second;
+}
+
+// A node refuses a timeout that is not longer than its own heartbeat interval.
+Duration longestHeartbeat(const Incident& incident)
+{
+    Duration longest = incident.tuning.heartbeatInterval;
+    for (const cluster::Command* each : commandsOf(incident)) {
+        if (const auto* tune = std::get_if<cluster::command::Tune>(each);
+            tune != nullptr && sets(*tune, "heartbeatUs"))
+            longest = std::max(longest, tune->tuning.heartbeatInterval);
+    }
+    return longest;
+}
+
 bool isSlowerThanHeartbeat(const Incident& incident, const Value& value)
 {
-    return !value.timeout || value.timeout->first > incident.tuning.heartbeatInterval;
+    return !value.timeout || value.timeout->first > longestHeartbeat(incident);
 }
 
 } // namespace
@@ -98,11 +148,32 @@ Text Value::words() const
     return {};
 }
 
+bool Value::isCommonIn(const Incident& incident) const
+{
+    return holdsIn(*this, incident.tuning, incident.rules);
+}
+
 bool Value::isOwnIn(const Incident& incident) const
 {
+    return holdsIn(*this, incident.options, incident.options.rules)
+        && std::ranges::none_of(commandsOf(incident), [this](const cluster::Command* each) {
+               return nodeWithOtherValue(*each, *this).has_value();
+           });
+}
+
+std::set<NodeId> Value::overriddenNodes(const Incident& incident) const
+{
+    // A node's settings hold all of its timers, also those that it shares with the cluster.
+    Value common = *this;
     if (timeout)
-        return *timeout == std::pair(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax);
-    return !rule || incident.rules.isOn(rule->first) == rule->second;
+        common.timeout = std::pair(incident.options.electionTimeoutMin, incident.options.electionTimeoutMax);
+    std::set<NodeId> nodes;
+    for (const cluster::Command* each : commandsOf(incident)) {
+        const std::optional<NodeId> node = nodeWithOtherValue(*each, *this);
+        if (node && !node->isEmpty() && nodeWithOtherValue(*each, common))
+            nodes.insert(*node);
+    }
+    return nodes;
 }
 
 std::optional<cluster::Command> Value::command() const
@@ -149,7 +220,7 @@ Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& value
     for (const Value& value : values) {
         if (!isSlowerThanHeartbeat(incident, value))
             return valueError(Tr::tr("The timeout %1 must be longer than the heartbeat interval of %2.")
-                                  .arg(value.words(), ui::text::duration(incident.tuning.heartbeatInterval)));
+                                  .arg(value.words(), ui::text::duration(longestHeartbeat(incident))));
     }
     return Ok{};
 }
@@ -169,18 +240,23 @@ std::vector<Value> usualTimeouts(const Incident& incident)
 
 Incident withValue(Incident incident, const Value& value)
 {
+    if (value.isOwnIn(incident))
+        return incident;
     // A node that is cut off owes its term to the user's settings. With PreVote, for example, it would not have risen.
     const Term leaders = incident.options.disks[incident.options.leader.node].currentTerm;
     for (const NodeId& id : incident.cutOff) {
-        if (Restored& disk = incident.options.disks.at(id);
-            disk.currentTerm > leaders && !value.isOwnIn(incident)) {
+        if (Restored& disk = incident.options.disks.at(id); disk.currentTerm > leaders) {
             disk.currentTerm = leaders;
             disk.votedFor = incident.options.leader.node;
         }
     }
     if (value.timeout) {
         std::tie(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax) = *value.timeout;
-        static_cast<RaftTuning&>(incident.options) = incident.tuning;
+        cluster::LabOptions& options = incident.options;
+        std::tie(options.electionTimeoutMin, options.electionTimeoutMax) = *value.timeout;
+        if (options.heartbeatInterval
+            >= options.electionTimeoutMin) // The user shortened it before the outage.
+            options.heartbeatInterval = incident.tuning.heartbeatInterval;
     }
     if (value.rule)
         incident.options.rules.set(value.rule->first, value.rule->second);

@@ -13,7 +13,12 @@ struct Value {
     [[nodiscard]] std::string name() const;           // for tables and JSON: "150ms-300ms", "on", "recorded"
     [[nodiscard]] std::string inMilliseconds() const; // of a timeout, as valuesFromText() reads it: "150–300"
     [[nodiscard]] Text words() const;                 // "150–300 ms"
+    // Whether the cluster had it when the outage began. Single nodes may have had another value.
+    [[nodiscard]] bool isCommonIn(const Incident& incident) const;
+    // Whether it changes nothing, for any node and at any time of a repetition.
     [[nodiscard]] bool isOwnIn(const Incident& incident) const;
+    [[nodiscard]] std::set<NodeId> overriddenNodes(
+        const Incident& incident) const;                           // that have their own value
     [[nodiscard]] std::optional<cluster::Command> command() const; // that gives it to all nodes
     friend bool operator==(const Value&, const Value&) = default;
 };

@@ -48,6 +48,28 @@ class ExperimentTest(CommandCase):
         self.record("live --for 3s --append 20/s --kill all,for=100ms@2s")
         self.assertIn("were measured", self.repeat("--at 2s")["repeated"])
 
+    def test_a_node_that_seldom_wins_is_not_said_to_be_unable(self):
+        self.record("lab --nodes 3 --for 6s --append 10/s --election 500ms-1s --heartbeat 100ms "
+                    "--link-delay 150ms,jitter=250ms,shape=exponential@2s")
+        self.assertEqual(self.repeat("--trials 20")["groups"][0]["cannotWin"], {})
+        self.assertIn("S2 won none of the 20", self.call("experiment", "run.raftlog", "--trials", "20").stdout)
+
+    def test_a_value_that_overrides_a_nodes_timeout_is_not_yours(self):
+        self.record("lab --rules basic --for 9s --election 1s-2s --tune election=150ms-200ms@1s,node=S1 "
+                    "--kill-leader-at 7s")
+        varied, own = self.repeat("--vary election-timeout=1-2s")["groups"]
+        self.assertIn("overrides what you set for S1", varied["text"])
+        self.assertNotIn("Yours", varied["text"])
+        self.assertEqual((own["value"], own["p50Us"]), ("recorded", self.repeat()["groups"][0]["p50Us"]))
+        self.assertLess(own["p50Us"], 200_000)
+
+    def test_an_outage_that_you_healed_has_no_rank(self):
+        for mode in ("lab", "live"):
+            self.record(f"{mode} --for 3s --append 20/s --kill all@1s --heal-at 2s")
+            text = self.repeat("--at 1.5s")["groups"][0]["text"]
+            self.assertIn("until you healed it", text)
+            self.assertNotIn("of 100", text)
+
     def test_mistakes_are_named(self):
         self.record()
         for arguments, words in (("run.raftlog --vary prevot=on", "preVote"), ("run.raftlog --at 1min", "ends at"),

@@ -10,6 +10,7 @@
 #include "raftcore/scenario/odds/oddswords.h"
 #include "raftcore/scenario/soak/run.h"
 #include "raftcore/teaching/page/runlink.h"
+#include "raftcore/trace/file.h"
 #include "raftcore/trace/json.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
@@ -333,6 +334,115 @@ private Q_SLOTS:
                 .at(1)
                 .contains(
                     "S1 is down. S2 cannot win, because voters that it needs have more up-to-date logs."));
+    }
+
+    // The claim comes from a few repetitions, and many more check it.
+    void aNodeThatCannotWinNeverDoes()
+    {
+        int claims = 0;
+        for (std::uint64_t seed = 1; seed <= (testclass::triesFewSeeds() ? 10 : 40); ++seed) {
+            const auto [run, at] = randomIncident(seed);
+            const Result<Incident> incident = run.incidentAt(at, 2s);
+            if (!incident)
+                continue;
+            const Group few = repeat(incident, 3).front(), many = repeat(incident, 60).front();
+            for (const NodeId& node : {s1, s2, s3, s4, s5}) {
+                const Text reason = few.obstacleOf(node, *incident);
+                claims += reason.isEmpty() ? 0 : 1;
+                QVERIFY2(reason.isEmpty() || many.winsOf(node) == 0, reason.toStdString().c_str());
+            }
+        }
+        QVERIFY(claims > 5);
+    }
+
+    void anObstacleMustHoldInEveryRepetition()
+    {
+        const auto obstacleOf = [](const NodeId& node, const Run& run, const odds::Value& value = {}) {
+            const auto incident = run.incidentAt(3s);
+            Group group = repeat(incident, 20, {value}).front();
+            std::erase_if(group.trials, [&](const Trial& trial) { return trial.winner == node; });
+            return group.obstacleOf(node, *incident).toStdString();
+        };
+        const auto crash = [](Duration lasts) {
+            return Run().at(3s, command::Inflict{fault::Down{s1}, lasts});
+        };
+        QCOMPARE(obstacleOf(s1, crash(2s)), "S1 is down.");
+        QCOMPARE(obstacleOf(s1, crash(350ms)), "");
+        QCOMPARE(obstacleOf(s1, crash(2s), {std::pair(2s, 4s)}), "");
+        QVERIFY(obstacleOf(s1, Run().at(3s, isolate(s1))).starts_with("S1 cannot get a majority"));
+
+        // A node that returns before the crash may catch up in time.
+        const auto restart = [&](Time time) {
+            return crash(1h).at(1s, command::KillNode{s2}).at(time, command::StartNode{s2});
+        };
+        QVERIFY(obstacleOf(s2, restart(3s)).starts_with("S2 cannot win"));
+        QCOMPARE(obstacleOf(s2, restart(2980ms)), "");
+        QCOMPARE(obstacleOf(s2, restart(3s).at(3s, command::Inflict{fault::Loss{{}, {}, 10'000}})), "");
+        QCOMPARE(obstacleOf(s2, restart(3s), {.rule = std::pair(Rule::ElectionRestriction, false)}), "");
+    }
+
+    void onlyTheUsersOwnClusterIsCalledYours()
+    {
+        const auto rowsOf = [](Run run, const odds::Value& value) {
+            const auto incident = run.at(3s, command::KillLeader{}).incidentAt(3s);
+            const std::vector<Group> groups = repeat(incident, 10, {value});
+            TextList names;
+            for (const Group& group : groups) {
+                names.push_back(rowOf(*incident, group).front());
+                if (names.back().contains("yours") && group.trials != repeat(incident, 10).front().trials)
+                    return std::string("another cluster");
+            }
+            return Text::join(names, "|").toStdString();
+        };
+        const odds::Value usual{std::pair(150ms, 300ms)}, preVote{.rule = std::pair(Rule::PreVote, true)};
+        const command::Tune heartbeat{{.heartbeatInterval = 120ms}, {}, {"heartbeatUs"}};
+        const command::Tune ownHeartbeat{heartbeat.tuning, s2, heartbeat.only};
+        for (const Time time : {Time(1s), Time(2900ms)}) { // The second lies in the lead-in.
+            QCOMPARE(rowsOf(Run().at(time, command::Tune{{100ms, 120ms}, s2}), usual),
+                     "150–300 ms|as recorded (yours)");
+            QCOMPARE(rowsOf(Run().at(time, command::SetRule{Rule::PreVote, false, s2}), preVote),
+                     "on|as recorded (yours)");
+            QCOMPARE(rowsOf(Run().at(time, command::SetRule{Rule::PreVote, false, s2}), usual),
+                     "150–300 ms (yours)");
+            QCOMPARE(rowsOf(Run().at(time, heartbeat), usual), "150–300 ms (yours)");
+            QCOMPARE(rowsOf(Run().at(time, ownHeartbeat), usual), "150–300 ms (yours)");
+            QVERIFY(!checkValues(*Run().at(time, ownHeartbeat).at(3s, command::KillLeader{}).incidentAt(3s),
+                                 {{std::pair(100ms, 200ms)}}));
+        }
+    }
+
+    void anOutageThatWaitedForARepairIsNotLuck()
+    {
+        const auto verdictOf = [](const Run& run) {
+            const auto incident = run.incidentAt(1s);
+            return verdictWords(*incident, repeat(incident, 20).front());
+        };
+        const auto from1s = [](const trace::Fault& what, Duration lasts = {}) {
+            return Run().at(1s, command::Inflict{what, lasts});
+        };
+        const NodeId all("all");
+        const std::string healed = "Yours lasted until you healed it after 1 s. That was not luck. ";
+        const Text stall = verdictOf(from1s(fault::SlowDisk{all, 8s}).at(2s, command::HealAll{}));
+        QVERIFY2(stall.contains("until you healed it") && stall.contains("That was not luck. Half"),
+                 stall.toStdString().c_str());
+        QVERIFY(
+            verdictOf(from1s(fault::Loss{{}, {}, 1'000'000}).at(2s, command::Inflict{fault::Loss{{}, {}, 1}}))
+                .contains(healed));
+        QVERIFY(verdictOf(from1s(fault::Down{all}, 1s))
+                    .contains(
+                        "until the fault ended after 1 s. That was not luck. The election after that took"));
+        QVERIFY(verdictOf(Run().at(1s, command::PauseNode{s1}).at(1050ms, command::ResumeNode{s1}))
+                    .contains("until you healed it after 50 ms."));
+
+        // The third restart makes a majority, and the fourth is not needed.
+        Run restarts;
+        restarts.at(1s, command::KillNode{all});
+        for (const auto& [time, node] : {std::pair(1200ms, s1), {1500ms, s2}, {2000ms, s3}, {2050ms, s4}})
+            restarts.at(time, command::StartNode{node});
+        QVERIFY(verdictOf(restarts).contains(healed + "The election after that took"));
+        QVERIFY(
+            verdictOf(Run().at(1s, command::KillLeader{}).at(1100ms, command::HealAll{})).contains("of 100"));
+        QVERIFY(verdictOf(from1s(fault::Down{s1}, 100ms)).contains("of 100"));
     }
 
     void aBacklogCountsIfTheMajorityNeedsThatNode()
