@@ -89,8 +89,9 @@ QJsonObject asJson(const Outage& outage, const raft::index::AffectedRequests& re
     }
     for (const raft::Term term : outage.failedTerms) {
         const auto result = timeline.leadership().elections().at(term).result();
-        failedTerms.append(QJsonObject{{u"term"_s, count(term.value())},
-                                       {u"reason"_s, QLatin1String(reasons.at(static_cast<std::size_t>(result)))}});
+        failedTerms.append(
+            QJsonObject{{u"term"_s, count(term.value())},
+                        {u"reason"_s, QLatin1String(reasons.at(static_cast<std::size_t>(result)))}});
     }
     return {{u"fromUs"_s, microseconds(outage.from)},
             {u"untilUs"_s, microseconds(outage.until.value_or(run.lastTime()))},
@@ -129,7 +130,7 @@ QStringList inColumns(const std::vector<CostLine>& table)
             figures += QString(widths.at(column) + 2 - widthOf(line.cells.at(column)), u' ')
                 + QString(line.cells.at(column));
         const Text& name = line.cells[CostLine::Name];
-        lines << figures + "  "
+        lines << figures + u"  "_s
                 + app::console::oneLine(line.others.isEmpty() ? name
                                                               : Text("%1 (%2)").arg(name, line.others));
     }

@@ -36,6 +36,7 @@
 #include "ui/events/eventlist.h"
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
+#include "ui/faults/costspanel.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
 #include "ui/rules/rulesets.h"
@@ -122,6 +123,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_exporter->setLessons(m_lessons.get());
     m_experiments = std::make_unique<ExperimentController>(m_context, *m_lessons);
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
+    connect(findChild<ui::CostsPanel*>(), &ui::CostsPanel::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);

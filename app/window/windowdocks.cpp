@@ -23,6 +23,7 @@
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
 #include "ui/faults/activefaults.h"
+#include "ui/faults/costspanel.h"
 #include "ui/faults/faultspanel.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/inspector/probefacts.h"
@@ -123,6 +124,7 @@ void MainWindow::makePanels()
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {}, Qt::CTRL | Qt::Key_L},
         {"task", QT_TRANSLATE_NOOP("app::Panels", "Task"), task},
+        {"costs", QT_TRANSLATE_NOOP("app::Panels", "Costs"), new ui::CostsPanel(m_session, m_themes), LowerRight, Scroll::Never, {Faults}},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"outcomes", QT_TRANSLATE_NOOP("app::Panels", "Outcomes"), new OutcomesPanel(m_context, m_branches->comparison())},
@@ -201,6 +203,9 @@ void MainWindow::connectPanels()
     };
     connect(m_charts, &ui::ChartsView::whyWanted, this, askAboutPeriod);
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::whyOfPeriodWanted, this, askAboutPeriod);
+    auto* costs = findChild<ui::CostsPanel*>();
+    connect(costs, &ui::CostsPanel::whyOfPeriodWanted, this, askAboutPeriod);
+    connect(costs, &ui::CostsPanel::whyOfFaultWanted, this, [askAbout](raft::trace::FaultId fault) { askAbout(ui::FaultRef{fault}); });
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
     connect(inspector, &ui::InspectorView::whyWanted, this, askAbout);

@@ -59,6 +59,6 @@ class Narration {
   wordsOf(row) {
     const {texts} = this.film;
     const rest = this.firstCommitted ? filled(labels.commitsRange, this.firstCommitted, row[8]) : texts[row[2]];
-    return `${texts[row[1]]} ${rest}.`.replace(/^./, x => x.toUpperCase());
+    return `${texts[row[1]]} ${rest}.`.trimStart().replace(/^./, x => x.toUpperCase());
   }
 }

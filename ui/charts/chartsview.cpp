@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/chartsview.h"
 
-#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartchooser.h"
 #include "ui/charts/chartpane.h"
@@ -32,23 +32,17 @@ namespace {
 
 constexpr int updateMs = 230; // four to five times a second
 
-// The faults of one action share one shade and one name.
+// The faults of one action share one shade, and its rounds share one name.
 std::vector<ChartCanvas::Period> faultPeriods(const PlotInput& input, const Theme& theme, bool areNamed)
 {
     constexpr std::size_t maxNamed = 100; // More have no room.
-    const std::vector<raft::index::FaultSpan>& all = input.run.timeline().faults();
+    const raft::index::Timeline& timeline = input.run.timeline();
     std::vector<ChartCanvas::Period> periods;
-    for (auto first = all.begin(); first != all.end() && first->from <= input.window.to;) {
-        const auto end = std::find_if(first, all.end(), [&](const auto& other) { return other.from != first->from || other.to != first->to; });
-        if (const Time to = first->to.value_or(input.until); to >= input.window.from) {
-            QString name;
-            if (areNamed && periods.size() < maxNamed)
-                name = Narrator::fault(first->fault);
-            if (!name.isEmpty() && end - first > 1)
-                name = ChartsView::tr("%1, and %n more", "faults", static_cast<int>(end - first - 1)).arg(name);
-            periods.push_back({first->from, to, name, theme.color(ColorRole::Fault)});
-        }
-        first = end;
+    std::size_t named = 0;
+    for (const raft::index::ActionPeriod& period : timeline.actions().periodsIn(input.window.from, input.window.to)) {
+        const bool hasName = areNamed && period.isFirst && named++ < maxNamed;
+        periods.push_back({period.from, period.to.value_or(input.until), hasName ? QString(why::nameOf(timeline, timeline.actions().all()[period.action])) : QString(),
+                           theme.color(ColorRole::Fault)});
     }
     return periods;
 }

@@ -116,7 +116,7 @@ void LeaderPlot::update(const PlotInput& input)
     for (const raft::index::Outage& outage : input.run.timeline().outages())
         label(outage.from, outage.until.value_or(input.until), [&] { return text::duration(outage.length(input.until)); }, m_theme.color(ColorRole::Text));
     pane()->canvas()->setLabels(std::move(labels));
-    pane()->setFigures(outagesUntil(input, input.until));
+    pane()->setFigures(outagesUntil(input, input.told()));
 }
 
 QString LeaderPlot::explain(const PlotInput& input, Time time) const
@@ -167,7 +167,7 @@ void OutagePlot::update(const PlotInput& input)
     m_sum->setVisible(input.run.knowsOutages());
     m_leaderless->replace(outageCurve(claimsOf(input), input.window, input.until));
     pane()->canvas()->setScale(scaleFor(std::max({0.1, points.isEmpty() ? 0 : points.last().y(), seconds(downtimeOf(claimsOf(input), input.until).total)}), false, pane()->canvas()->ticks()));
-    pane()->setFigures(outagesUntil(input, input.until));
+    pane()->setFigures(outagesUntil(input, input.told()));
 }
 
 QString OutagePlot::explain(const PlotInput& input, Time time) const

@@ -25,6 +25,9 @@ struct PlotInput {
     std::optional<raft::NodeId> selected;
     const raft::trace::ClusterState* state = nullptr; // at the playhead; figures that the toolbar has too come from it
     bool isAtEnd = false;                             // Its requests have no reply in the run.
+
+    // The curves show the whole run, but the figures beside them tell only what had happened by the playhead.
+    raft::Time told() const { return isAtEnd || state == nullptr ? until : std::min(until, state->t); }
 };
 
 // One chart: its series in its pane, replaced as a whole at every update. The pane owns the series.

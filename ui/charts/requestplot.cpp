@@ -2,6 +2,7 @@
 #include "ui/charts/plots.h"
 
 #include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartpane.h"
 
@@ -30,6 +31,24 @@ QList<QPointF> waitingRequests(const PlotInput& input)
     return points;
 }
 
+// Only the figures of requests are filled in.
+raft::index::Statistics requestsByPlayhead(const PlotInput& input)
+{
+    using raft::trace::Outcome;
+    if (input.isAtEnd || input.state == nullptr)
+        return input.run.statistics();
+    raft::index::Statistics some;
+    for (const raft::index::ReplyMark& reply : input.run.timeline().replies()) {
+        if (reply.event > input.state->n)
+            break;
+        if (reply.outcome == Outcome::Ok)
+            some.requestLatency.add(reply.took);
+        else
+            ++(reply.outcome == Outcome::Refused ? some.refused : some.unknown);
+    }
+    return some;
+}
+
 } // namespace
 
 RequestPlot::RequestPlot(ChartPane* pane) : Plot(pane)
@@ -47,7 +66,7 @@ void RequestPlot::update(const PlotInput& input)
     using raft::trace::Outcome;
     using Shape = LegendItem::Shape;
     m_dots.update(input.run.timeline(), input.window);
-    const raft::index::Statistics all = input.run.statistics();
+    const raft::index::Statistics all = requestsByPlayhead(input);
     std::vector<ChartCanvas::Dots> sets;
     QList<LegendItem> legend;
     std::optional<double> lowest;
@@ -70,8 +89,9 @@ void RequestPlot::update(const PlotInput& input)
     pane()->canvas()->setDots(std::move(sets));
     pane()->canvas()->setLogScale(lowest.value_or(1), highest);
     pane()->legend()->setItems(legend);
-    pane()->setEmptyText(
-        all.requests == 0 ? tr("No requests yet. Append an entry, or start a stream of writes.") : QString());
+    pane()->setEmptyText(input.run.timeline().attempts().empty()
+                             ? tr("No requests yet. Append an entry, or start a stream of writes.")
+                             : QString());
     const charts::Durations& took = all.requestLatency;
     pane()->setFigures(took.count() == 0
                            ? QString()
@@ -93,9 +113,10 @@ QString RequestPlot::explain(const PlotInput& input, raft::Time time) const
     if (lines.isEmpty())
         lines << tr("no request with a reply");
     constexpr qsizetype maxLines = 10;
-    for (const raft::index::FaultSpan& fault : input.run.timeline().faults()) {
-        if (fault.from <= time && time <= fault.to.value_or(time) && lines.size() < maxLines)
-            lines << tr("Fault: %1").arg(Narrator::fault(fault.fault));
+    const raft::index::Timeline& timeline = input.run.timeline();
+    for (const raft::index::ActionPeriod& period : timeline.actions().periodsIn(time, time)) {
+        if (period.fault && lines.size() < maxLines)
+            lines << tr("Fault: %1").arg(why::nameOf(timeline, timeline.actions().all()[period.action]));
     }
     return lines.join(u'\n');
 }

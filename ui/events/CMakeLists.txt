@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_events COLD
   SOURCES
+    aftermathteller.cpp
+    aftermathteller.h
     eventrows.cpp
     eventrows.h
     eventlist.cpp
@@ -9,4 +11,6 @@ raftarium_library(ui_events COLD
     eventsview.h
     headline.cpp
     headline.h
+    phasebar.cpp
+    phasebar.h
   LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

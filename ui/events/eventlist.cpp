@@ -268,11 +268,13 @@ void EventList::sumUp(Told& words) const
     const raft::index::Outage* outage = m_index.outageOf(n);
     if (outage == nullptr)
         return;
-    words.outage = ui::why::outageSentence(timeline, *outage, m_index.run().lastTime());
+    const raft::Time now = m_index.filter().outagesOnly ? m_index.run().lastTime() : m_session.state().t;
+    words.outage = ui::why::outageHeadline(timeline, *outage, now);
     if (election == nullptr && !m_index.shows(n))
         words.story = {Category::Faults, Weight::Headline, tr("Outage").toStdString(), {}, {}};
-    if (words.isSelected)
-        words.more << ui::why::outageDetails(timeline, *outage);
+    words.opens = true;
+    for (const Text& line : words.isSelected ? ui::why::outageDetails(timeline, *outage, now) : TextList())
+        words.more << line;
 }
 
 // ------------------------------------------------------------ where rows stand

@@ -10,9 +10,9 @@
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/violationtext.h"
-#include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
+#include "ui/events/phasebar.h"
 #include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
 #include "ui/theme/keytext.h"
@@ -80,7 +80,8 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
           }
           return {};
       }, [this] { return m_session.trace().get(); }),
-      m_sentence(new QLabel(this)), m_background(new QLabel(this)), m_section(new QLabel(this)), m_button(new QPushButton(this))
+      m_sentence(new QLabel(this)), m_background(new QLabel(this)), m_section(new QLabel(this)), m_button(new QPushButton(this)),
+      m_bar(new PhaseBar(themes, this)), m_aftermaths(session)
 {
     setObjectName(QStringLiteral("headline"));
     setAttribute(Qt::WA_StyledBackground);
@@ -104,6 +105,10 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
         parent->installEventFilter(this); // how high it wants to be depends on the room that there is
     m_button->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
     m_button->hide();
+    m_bar->hide();
+    m_date->setTextFormat(Qt::PlainText);
+    connect(m_bar, &PhaseBar::chosen, this, [this](Time from) { goToPhase(m_session, from); });
+    connect(&m_session.timeMarks(), &TimeMarks::changed, this, &Headline::refresh, Qt::QueuedConnection); // A seek may follow.
     connect(m_button, &QPushButton::clicked, this, &Headline::offerTaken);
     m_reading.setSingleShot(true);
     connect(&m_reading, &QTimer::timeout, this, &Headline::refresh);
@@ -123,6 +128,7 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
         m_reading.stop();
         m_force = true;
         m_heard = {};
+        m_aftermaths.forgetRun();
         refresh();
     });
     connect(&m_themes, &ThemeManager::changed, this, &Headline::dress);
@@ -257,6 +263,7 @@ bool Headline::tellStep()
     m_showsReasons = false;
     if (!step)
         return false;
+    dropAftermath();
     const StepStory story = m_session.tell(*step);
     m_shown = step->first;
     m_shownAt = m_session.index().events().timeOf(step->last);
@@ -277,6 +284,7 @@ bool Headline::tellOwnWords()
     if (m_ownWords.isEmpty())
         return false;
     m_showsReasons = true;
+    dropAftermath();
     if (std::exchange(m_force, false)) {
         m_shown = 0;
         m_words = m_ownWords.section(u'\n', 0, 0);
@@ -309,48 +317,52 @@ void Headline::setBrief(bool isBrief)
 
 QString Headline::date() const
 {
-    return m_date->text();
+    return m_bar->parts().empty() ? m_date->text() : QString();
 }
 
-// In slow motion, it is one sentence among others. At higher speeds, single events cannot be followed, so it comes at
-// once, and stays until the user does something else.
 bool Headline::tellAftermath(std::uint64_t instead)
 {
-    if (!m_session.isOpen() || m_session.isLingering() || m_session.selected() == Subject(EventRef{instead}))
+    if (!m_session.isOpen() || m_session.isLingering() || (m_session.selected() == Subject(EventRef{instead}) && !m_session.timeMarks().row()))
         return false;
-    const raft::index::RunIndex& run = m_session.index();
-    const ClusterState& state = m_session.state();
-    const raft::index::Outage* chosen = plays() ? nullptr : chosenOutage(m_session);
-    const auto aftermath = chosen ? ui::why::Aftermath{chosen->from, chosen} : ui::why::aftermathAt(run, state, m_session.playhead());
-    if (!aftermath)
+    const std::optional<Time> before = m_aftermath ? std::optional(m_aftermath->at) : std::nullopt;
+    const auto choice = m_aftermaths.choose({instead, plays(), m_reading.isActive(), before});
+    if (!choice)
         return false;
-    const bool isNew = !m_aftermath || m_aftermath->first != aftermath->at;
-    if (!chosen) {
-        const bool isSlow = m_session.rate() <= scene::fastestSlowMotion;
-        const bool isRead = !m_reading.isActive() || isNew;
-        const raft::index::EventSet news(run.events(), [&](const raft::index::EventClass& event) {
-            return event.is<CommandGiven, Violated>() || (isSlow && isRead && isHeadlineClass(event));
-        });
-        const std::uint64_t newest = news.before(state.n + 1);
-        const bool isOvertaken = newest != 0 && (run.events().timeOf(newest) > aftermath->at || run.events().classOf(newest).is<Violated>());
-        if (isOvertaken || (isSlow && isNew && m_reading.isActive()))
-            return false;
-    }
-    // Its figures change only once a second, so that they can be read.
-    const std::pair shown(aftermath->at, (m_session.playhead() - aftermath->at) / std::chrono::seconds(1));
+    const ui::why::Aftermath& aftermath = choice->aftermath;
+    const bool isChosen = choice->by != AftermathTeller::Choice::By::Playhead;
+    // While the run plays, the figures change only once a second, so that they can be read. But a bar grows smoothly.
+    const Duration age = m_session.playhead() - aftermath.at;
+    const ShownAftermath shown{aftermath.at, choice->by, aftermath.lasts || !plays() ? age : std::chrono::floor<std::chrono::seconds>(age)};
     if (std::exchange(m_aftermath, shown) == shown && !m_force)
         return true;
-    const ui::why::AftermathWords words = ui::why::aftermathWords(*aftermath, run, state, m_session.playhead());
-    if (isNew && plays())
+    ui::why::AftermathWords words = m_aftermaths.wordsOf(*choice);
+    if (before != aftermath.at && plays() && !aftermath.lasts)
         m_reading.start(readingTime(words.sentence));
     m_force = false;
     m_shown = 0;
-    m_commitsTold = state.n;
+    m_commitsTold = m_session.state().n;
     m_words = words.sentence;
     m_background->setText(words.details);
     m_section->clear();
+    m_bar->setParts(std::move(words.bar));
+    m_bar->setPlayhead(isChosen ? std::optional(m_session.playhead()) : std::nullopt);
+    m_toldOutage = aftermath.outage != nullptr && (isChosen || !aftermath.lasts) ? std::optional(aftermath.outage->from) : std::nullopt;
     fit();
     return true;
+}
+
+void Headline::dropAftermath()
+{
+    if (!std::exchange(m_aftermath, std::nullopt))
+        return;
+    m_force = true;
+    m_toldOutage.reset();
+    m_bar->setParts({});
+}
+
+const raft::index::Outage* Headline::toldOutage() const
+{
+    return m_toldOutage ? outageAt(m_session.index().timeline().outages(), *m_toldOutage) : nullptr;
 }
 
 void Headline::setAwaitsProgram(bool awaits)
@@ -427,7 +439,7 @@ void Headline::refresh()
     const std::uint64_t n = pacedEvent(chosenEvent());
     if (tellStep() || tellOwnWords() || tellAftermath(n))
         return;
-    m_force = std::exchange(m_aftermath, std::nullopt).has_value() || m_force;
+    dropAftermath();
     if (n == m_shown && !m_force && (n != 0 ? m_isDated == isDated() : m_words == present() && m_background->text() == hint()))
         return;
     m_force = false;
@@ -633,16 +645,23 @@ void Headline::fitOnce()
 {
     const Theme& theme = m_themes.theme();
     QMargins margins = layout()->contentsMargins();
-    m_date->setText(m_shown != 0 && m_isDated ? QString(scene::datedCaption().arg(text::clock(m_shownAt))) : QString());
+    const bool hasBar = !m_bar->parts().empty(); // It takes the place of the small print, which moves above the headline.
+    const bool hasButton = m_offer == Offer::Return || (m_offer == Offer::Repeat && m_toldOutage);
+    m_date->setText(hasBar                        ? m_date->fontMetrics().elidedText(m_background->text(), Qt::ElideRight, width() - 2 * margins.left())
+                    : m_shown != 0 && m_isDated ? QString(scene::datedCaption().arg(text::clock(m_shownAt)))
+                                                : QString());
     m_date->setGeometry(margins.left(), 1, width() - 2 * margins.left(), margins.top() - 1);
     m_button->setText(m_offer == Offer::Return ? tr("Back to results") : tr("Was that luck?"));
     m_button->adjustSize();
-    m_button->move(width() - margins.left() - m_button->width(), margins.top());
-    m_button->setVisible(m_offer != Offer::None);
-    margins.setRight(margins.left() + (m_offer != Offer::None ? m_button->width() + theme.pixels(SizeRole::Gap) : 0));
+    m_button->move(width() - margins.left() - m_button->width(), hasBar ? std::max(2, margins.top() + QFontMetrics(theme.font(FontRole::Heading)).height() - m_button->height()) : margins.top());
+    m_button->setVisible(hasButton);
+    margins.setRight(margins.left() + (hasButton ? m_button->width() + theme.pixels(SizeRole::Gap) : 0));
     layout()->setContentsMargins(margins);
     const int wide = width() - margins.left() - margins.right();
-    const int high = height() - margins.top() - margins.bottom();
+    const int belowDate = height() - margins.top() - margins.bottom();
+    const int oneLine = QFontMetrics(theme.font(FontRole::Heading)).height();
+    const int forBar = hasBar ? layout()->spacing() + m_bar->heightWith(belowDate - oneLine > m_bar->heightWith(1) + layout()->spacing() ? 1 : 0) : 0;
+    const int high = belowDate - forBar;
     const int sectionWidth = m_section->text().isEmpty() ? 0 : m_section->sizeHint().width() + layout()->spacing();
     const auto lines = [this](int room) { return m_sentence->heightForWidth(std::max(1, room)); };
     m_sentence->setFont(theme.font(FontRole::Heading));
@@ -655,7 +674,7 @@ void Headline::fitOnce()
             m_background->setFont(theme.font(FontRole::Small));
         }
     }
-    const bool hasAll = fits();
+    const bool hasAll = !hasBar && fits();
     const bool hasSection = hasAll || lines(wide - sectionWidth) <= high;
     if (!hasSection && lines(wide) > high)
         m_sentence->setFont(theme.font(FontRole::SmallStrong));
@@ -669,6 +688,14 @@ void Headline::fitOnce()
     words.removeAll(QString());
     setToolTip(hasAll ? QString() : words.join(QLatin1Char('\n')));
     layout()->activate(); // the next frame may come before the layout does
+    placeBar(std::max(margins.top() + std::min(high, lines(wide)), hasButton ? m_button->geometry().bottom() : 0) + layout()->spacing());
+}
+
+void Headline::placeBar(int top)
+{
+    const int left = layout()->contentsMargins().left();
+    m_bar->setGeometry(left, top, width() - 2 * left, std::min(height() - top, m_bar->heightWith(2)));
+    m_bar->setVisible(!m_bar->parts().empty());
 }
 
 void Headline::resizeEvent(QResizeEvent* event)

@@ -4,6 +4,7 @@
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "raftcore/analysis/narration/narrator.h"
+#include "ui/events/aftermathteller.h"
 
 #include <QTimer>
 
@@ -14,12 +15,13 @@ class QPushButton;
 
 namespace ui {
 
+class PhaseBar;
 class Session;
 class ThemeManager;
 
 // Under the picture: one sentence that says what just happened and why, what stands behind it, and the paper's
 // section. Shows the selected event until something newer matters, else the last one at the playhead that does.
-// After a fault, it sums up what that has cost.
+// During and after an outage, it has a headline and a bar of the phases. After any other fault, it tells what that has cost.
 // While the user steps, it tells that step. While the run plays, each sentence stays until it can have been read.
 class Headline : public QWidget {
     Q_OBJECT
@@ -39,7 +41,9 @@ public:
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
     void setGivesHints(bool gives);     // False while something else says what to do next.
     enum class Offer : std::uint8_t { None, Repeat, Return }; // a button beside the words: to an outage's repetitions, or back from one
-    void setOffer(Offer offer);
+    void setOffer(Offer offer); // Repeat shows only beside an outage.
+    const raft::index::Outage* toldOutage() const; // into the index, or null
+    const PhaseBar& bar() const { return *m_bar; }
     static QString aboutRead(raft::ReadMode mode);
 
     // Always the same, whatever is told, so that the picture above does not jump; less only where there is no room.
@@ -69,6 +73,7 @@ private:
     void watchForKeyMoment();
     void fit(); // the background gives way where both do not fit
     void fitOnce();
+    void placeBar(int top);
     void dress();
     std::uint64_t chosenEvent();
     std::uint64_t pacedEvent(std::uint64_t newest);
@@ -76,6 +81,7 @@ private:
     bool tellStep();
     bool tellOwnWords();
     bool tellAftermath(std::uint64_t instead); // of that event
+    void dropAftermath();
     void includeUntoldCommits(raft::trace::Event& commit);
     // What a reader should know to understand such an event; empty for events that explain themselves.
     QString background(const raft::trace::Event& event) const;
@@ -98,6 +104,9 @@ private:
     QLabel* m_background;
     QLabel* m_section;
     QPushButton* m_button;
+    PhaseBar* m_bar;
+    AftermathTeller m_aftermaths;
+    std::optional<raft::Time> m_toldOutage; // its beginning
     Offer m_offer = Offer::None;
     std::uint64_t m_shown = 0;
     raft::Time m_shownAt{};
@@ -114,7 +123,13 @@ private:
     bool m_showsReasons = false;      // of a step; the type shrinks before they give way
     bool m_lingers = false;
     bool m_force = false;
-    std::optional<std::pair<raft::Time, std::int64_t>> m_aftermath; // when the one that is shown began, and its age in seconds
+    struct ShownAftermath {
+        raft::Time at{};
+        AftermathTeller::Choice::By by{};
+        raft::Duration age{}; // as far as its words depend on it
+        friend bool operator==(const ShownAftermath&, const ShownAftermath&) = default;
+    };
+    std::optional<ShownAftermath> m_aftermath;
     Heard m_heard;
 };
 

@@ -3,6 +3,8 @@ raftarium_library(ui_faults COLD
   SOURCES
     activefaults.cpp
     activefaults.h
+    costspanel.cpp
+    costspanel.h
     failures.cpp
     failures.h
     faultform.cpp

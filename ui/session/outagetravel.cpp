@@ -15,13 +15,24 @@ TimeMarks::Stretch periodOf(const raft::index::Outage& outage, const Session& se
     return {outage.from, outage.until.value_or(session.liveEdge())};
 }
 
+void chooseAndPause(Session& session, TimeMarks::Stretch period, raft::Time at)
+{
+    session.select({});
+    session.timeMarks().choose(period);
+    session.seek(at);
+    if (!session.isFollowing())
+        session.pause();
+}
+
 } // namespace
 
 const raft::index::Outage* chosenOutage(const Session& session)
 {
     const auto& stretch = session.timeMarks().stretch();
     const raft::index::Outage* outage = outageAt(session.index().timeline().outages(), session.playhead());
-    return outage != nullptr && stretch && stretch->first == outage->from ? outage : nullptr;
+    return outage != nullptr && stretch && stretch->first == outage->from && !session.timeMarks().row()
+        ? outage
+        : nullptr;
 }
 
 const raft::index::Outage* longestOutageOf(const Session& session)
@@ -40,12 +51,14 @@ const raft::index::Outage* nearestOutage(const Session& session)
 
 void goToOutage(Session& session, const raft::index::Outage& outage)
 {
-    const auto period = periodOf(outage, session); // A seek may move the index, and the outage with it.
-    session.select({});
-    session.timeMarks().choose(period);
-    session.seek(period.first + (period.second - period.first) / 2);
-    if (!session.isFollowing())
-        session.pause();
+    const auto period = periodOf(outage, session);
+    chooseAndPause(session, period, period.first + (period.second - period.first) / 2);
+}
+
+void goToPhase(Session& session, raft::Time from)
+{
+    if (const raft::index::Outage* outage = outageAt(session.index().timeline().outages(), from))
+        chooseAndPause(session, periodOf(*outage, session), from);
 }
 
 void replayOutage(Session& session, const raft::index::Outage& outage)

@@ -16,6 +16,7 @@ const raft::index::Outage* nearestOutage(
 
 // Chooses it, and pauses in its middle, where the picture shows what is wrong.
 void goToOutage(Session& session, const raft::index::Outage& outage);
+void goToPhase(Session& session, raft::Time from); // It chooses the outage that has this phase.
 // Plays it in slow motion, from just before its beginning.
 void replayOutage(Session& session, const raft::index::Outage& outage);
 

@@ -11,10 +11,11 @@ void TimeMarks::pointAt(std::optional<raft::Time> time)
     Q_EMIT changed();
 }
 
-void TimeMarks::choose(std::optional<Stretch> stretch)
+void TimeMarks::choose(std::optional<Stretch> stretch, std::optional<std::size_t> row)
 {
-    if (stretch == m_stretch)
+    if (stretch == m_stretch && row == m_row)
         return;
+    m_row = row;
     m_stretch = stretch;
     Q_EMIT changed();
 }

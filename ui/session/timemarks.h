@@ -22,7 +22,8 @@ public:
     const std::optional<raft::Time>& pointedAt() const { return m_pointedAt; }
     const std::optional<Stretch>& stretch() const { return m_stretch; }
     void pointAt(std::optional<raft::Time> time);
-    void choose(std::optional<Stretch> stretch);
+    void choose(std::optional<Stretch> stretch, std::optional<std::size_t> row = {});
+    const std::optional<std::size_t>& row() const { return m_row; } // of Costs, if the stretch is its period
 
 Q_SIGNALS:
     void changed();
@@ -30,6 +31,7 @@ Q_SIGNALS:
 private:
     std::optional<raft::Time> m_pointedAt;
     std::optional<Stretch> m_stretch;
+    std::optional<std::size_t> m_row;
 };
 
 } // namespace ui

@@ -278,17 +278,17 @@ private:
     {
         const auto& all = m_index.lives().faults();
         std::array<double, timeline::Timeline::mostLanes> filled{};
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            const Time end = all[i].to.value_or(m_edge);
-            if (all[i].from > m_frame.range.to || end < m_frame.range.from)
+        for (const raft::index::ActionPeriod& period : m_index.lives().actions().periodsIn(m_frame.range.from, m_frame.range.to)) {
+            if (!period.fault)
                 continue;
-            const double left = std::clamp(m_frame.alongOf(all[i].from), m_frame.from, m_frame.to);
-            const double right = std::clamp(m_frame.alongOf(end), m_frame.from, m_frame.to);
+            const std::size_t i = *period.fault;
+            const double left = std::clamp(m_frame.alongOf(period.from), m_frame.from, m_frame.to);
+            const double right = std::clamp(m_frame.alongOf(period.to.value_or(m_edge)), m_frame.from, m_frame.to);
             double& lane = filled[static_cast<std::size_t>(all[i].lane)];
             if (right < lane && right - left < 2) // a great many: what lies under another within a pixel is not drawn
                 continue;
             lane = std::max({lane, left + 1, right - 1});
-            m_diagram.faults.push_back({m_frame.rect(left, m_frame.faultsFrom + all[i].lane * m_frame.faultLane, std::max(2.0, right - left), m_frame.faultLane - 2), i, !all[i].to});
+            m_diagram.faults.push_back({m_frame.rect(left, m_frame.faultsFrom + all[i].lane * m_frame.faultLane, std::max(2.0, right - left), m_frame.faultLane - 2), i, !period.to});
         }
     }
 

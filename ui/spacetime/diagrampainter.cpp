@@ -3,6 +3,7 @@
 #include "ui/spacetime/diagrampainter.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "ui/timeline/markpainting.h"
 
 #include <QPainterPath>
@@ -210,7 +211,7 @@ void DiagramPainter::drawFaults()
             continue;
         m_painter.setFont(fitted(m_theme.font(FontRole::Caption), rect.height() - 2));
         m_painter.setPen(m_theme.color(ColorRole::Text));
-        const QString words = Narrator::fault(m_index.lives().faults()[fault.fault].fault);
+        const QString words = why::nameOf(m_index.lives(), m_index.lives().actions().all()[m_index.lives().faults()[fault.fault].action]);
         m_painter.drawText(rect.adjusted(m_theme.scaled(7), -1, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, QFontMetricsF(m_painter.font()).elidedText(words, Qt::ElideRight, room));
     }
 }

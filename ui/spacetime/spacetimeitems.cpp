@@ -2,6 +2,7 @@
 // The space-time diagram in words: tool tips, and items for screen readers.
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 
@@ -84,7 +85,7 @@ QString SpaceTimeView::explainLane(std::size_t lane, Time time) const
 QString SpaceTimeView::explainFault(std::size_t index) const
 {
     const timeline::FaultSpan& fault = m_index.lives().faults()[index];
-    const QString words = Narrator::fault(fault.fault);
+    const QString words = why::nameOf(m_index.lives(), m_index.lives().actions().all()[fault.action]);
     return fault.to ? tr("%1\n%2 to %3").arg(words, text::clock(fault.from), text::clock(*fault.to)) : tr("%1\nsince %2").arg(words, text::clock(fault.from));
 }
 

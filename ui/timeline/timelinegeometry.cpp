@@ -42,21 +42,24 @@ void forEachMark(const Marks& marks, const Range& range, const Frame& frame, dou
 void layOutFaults(const Timeline& model, const Range& range, Time edge, Layout& layout)
 {
     const Frame& frame = layout.frame;
+    const auto xAt = [&](Time time) { return std::clamp(xOf(time, range, frame), frame.left, frame.right); };
     std::array<double, Timeline::mostLanes> filled{};
-    for (std::size_t i = 0; i < model.faults().size(); ++i) {
-        const FaultSpan& fault = model.faults()[i];
-        const Time end = fault.to.value_or(edge);
-        if (fault.from > range.to || end < range.from)
+    std::array<std::optional<std::size_t>, Timeline::mostLanes> named; // the last shape with a name
+    for (const raft::index::ActionPeriod& period : model.actions().periodsIn(range.from, range.to)) {
+        const raft::index::Action& action = model.actions().all()[period.action];
+        const auto lane = static_cast<std::size_t>(action.lane);
+        const double left = xAt(period.from), right = xAt(period.to.value_or(edge));
+        if (std::abs(right - filled[lane]) < 1 && right - left < 2) // a great many of them: what lies under another within a pixel is not drawn
             continue;
-        const double left = std::clamp(xOf(fault.from, range, frame), frame.left, frame.right);
-        const double right = std::clamp(xOf(end, range, frame), frame.left, frame.right);
-        double& lane = filled[static_cast<std::size_t>(fault.lane)];
-        if (right < lane && right - left < 2) // a great many of them: what lies under another within a pixel is not drawn
-            continue;
-        lane = std::max({lane, left + 1, right - 1});
-        const double top = frame.faults.top() + fault.lane * frame.lane;
+        filled[lane] = std::max(left + 1, right - 1);
         const double gap = frame.lane >= 12 ? 2 : std::min(1.0, frame.lane / 3);
-        layout.faults.push_back({QRectF(left, top, std::max(2.0, right - left), frame.lane - gap), i, !fault.to});
+        FaultShape shape{QRectF(left, frame.faults.top() + action.lane * frame.lane, std::max(2.0, right - left), frame.lane - gap), period};
+        if (period.isFirst) {
+            shape.nameEnd = period.fault ? xAt(action.until.value_or(edge)) : frame.right;
+            if (const auto before = std::exchange(named[lane], layout.faults.size()))
+                layout.faults[*before].nameEnd = std::min(layout.faults[*before].nameEnd, left);
+        }
+        layout.faults.push_back(shape);
     }
 }
 

@@ -67,8 +67,8 @@ struct RowShape {
 
 struct FaultShape {
     QRectF rect;
-    std::size_t fault = 0; // into the model's faults
-    bool acts = false;     // still, at the right end of the run
+    raft::index::ActionPeriod period;
+    double nameEnd = 0; // The action's name may reach to this x. Only its first shape has the name.
 };
 
 struct OutageShape { // from the marks of elections down to the commits

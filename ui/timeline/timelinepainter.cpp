@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/costwords.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -87,6 +88,8 @@ void TimelinePainter::draw(const QRectF& area, const std::optional<raft::NodeId>
     m_painter.setClipRect(QRectF(frame.left - overhang, 0, frame.right - frame.left + 2 * overhang, area.height()));
     for (const FaultShape& fault : m_layout.faults)
         drawFault(fault);
+    for (const FaultShape& fault : m_layout.faults)
+        drawName(fault);
     drawCommits();
     for (const OutageShape& outage : m_layout.outages)
         drawOutage(outage);
@@ -242,8 +245,14 @@ void TimelinePainter::drawFault(const FaultShape& shape)
     m_painter.setBrush(color);
     const double edge = std::min(rect.width(), m_theme.scaled(2));
     m_painter.drawRoundedRect(QRectF(rect.left(), rect.top(), edge, rect.height()), edge / 2, edge / 2);
-    if (!shape.acts && rect.width() > 3 * edge)
+    if (shape.period.to && rect.width() > 3 * edge)
         m_painter.drawRoundedRect(QRectF(rect.right() - edge, rect.top(), edge, rect.height()), edge / 2, edge / 2);
+}
+
+// It runs across all rounds of a fault that repeats.
+void TimelinePainter::drawName(const FaultShape& shape)
+{
+    const QRectF rect(shape.rect.topLeft(), QPointF(shape.nameEnd, shape.rect.bottom()));
     const double padding = m_theme.scaled(7);
     const double room = rect.width() - 2 * padding;
     if (room < m_theme.scaled(24) || rect.height() < m_theme.scaled(10))
@@ -252,7 +261,7 @@ void TimelinePainter::drawFault(const FaultShape& shape)
     font = fitted(font, std::min(font.pixelSize() * 0.94, rect.height() - 1));
     m_painter.setFont(font);
     m_painter.setPen(m_theme.color(ColorRole::Text));
-    const QString words = Narrator::fault(m_model.faults()[shape.fault].fault);
+    const QString words = why::nameOf(m_model, m_model.actions().all()[shape.period.action]);
     m_painter.drawText(rect.adjusted(padding, -1, -padding + 2, 0), Qt::AlignVCenter | Qt::AlignLeft,
                        QFontMetricsF(font).elidedText(words, Qt::ElideRight, room));
 }

@@ -23,6 +23,7 @@ private:
     void drawBand(const BandShape& band);
     void drawBandText(const BandShape& band);
     void drawFault(const FaultShape& fault);
+    void drawName(const FaultShape& shape);
     void drawMark(const MarkShape& mark);
     void drawOutage(const OutageShape& shape);
     void drawCommits();

@@ -3,6 +3,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/analysis/why/costwords.h"
 #include "raftcore/analysis/why/outagewords.h"
 #include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
@@ -260,8 +261,8 @@ Subject TimelineView::subjectAt(QPointF point) const
     const Layout layout = layoutNow();
     if (layout.frame.faults.contains(point)) {
         for (const FaultShape& shape : layout.faults) {
-            if (shape.rect.adjusted(-2, -2, 2, 2).contains(point))
-                return FaultRef{m_model.faults()[shape.fault].id};
+            if (shape.period.fault && shape.rect.adjusted(-2, -2, 2, 2).contains(point))
+                return FaultRef{m_model.faults()[*shape.period.fault].id};
         }
         return {};
     }
@@ -280,10 +281,11 @@ QString TimelineView::explainFaults(double x, double y, const Layout& layout) co
     for (const FaultShape& shape : layout.faults) {
         if (!shape.rect.adjusted(-3, -1, 3, 2).contains(QPointF(x, y)) || lines.size() >= 8)
             continue;
-        const FaultSpan& fault = m_model.faults()[shape.fault];
-        const QString words = Narrator::fault(fault.fault);
-        lines.append(fault.to ? tr("%1\n%2 to %3").arg(words, text::clock(fault.from), text::clock(*fault.to))
-                              : tr("%1\nsince %2").arg(words, text::clock(fault.from)));
+        const raft::index::ActionPeriod& period = shape.period;
+        const QString words = why::nameOf(m_model, m_model.actions().all()[period.action]), from = text::clock(period.from);
+        lines.append(!period.fault ? words + u'\n' + from
+                     : period.to   ? tr("%1\n%2 to %3").arg(words, from, text::clock(*period.to))
+                                   : tr("%1\nsince %2").arg(words, from));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -173,11 +173,18 @@ void TimelineView::updateRange()
     }
     const Range whole = wholeRun(end);
     Range range = m_range;
+    const Time playhead = m_session.playhead();
+    const Duration step = std::chrono::abs(playhead - std::exchange(m_lastPlayhead, playhead));
+    const bool hasJumped = step > (m_session.isRunning() ? m_session.clusterTimeFor(std::chrono::seconds(1)) : Duration());
+    const bool hasJumpedAway = hasJumped && m_drag == Drag::None && (playhead < range.from || playhead > range.to);
     if (m_original) {
         range = m_original->m_range;
         m_whole = m_original->m_whole;
     } else if (m_whole) {
         range = whole;
+    } else if (hasJumpedAway) {
+        range = moved(range, playhead - range.from - range.length() / 2, whole);
+        m_keepsUp = true;
     } else if (m_keepsUp && m_session.isRunning() && m_drag == Drag::None) {
         const Time limit = range.to - range.length() / 64;
         if (m_session.isFollowing() && end > limit)
@@ -204,7 +211,7 @@ void TimelineView::setRange(const Range& range)
     const Range whole = wholeRun(edge());
     m_range = moved(range, {}, whole);
     m_whole = m_range == whole;
-    const Time playhead = m_session.playhead();
+    const Time playhead = m_lastPlayhead = m_session.playhead();
     m_keepsUp = m_whole || (playhead >= m_range.from && playhead <= m_range.to);
     redraw();
 }

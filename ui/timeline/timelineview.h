@@ -117,6 +117,7 @@ private:
     raft::Time m_edge{};          // how far m_model is known to hold
     raft::Time m_unreadTo{};      // nothing is unread unless this is beyond m_edge
     bool m_whole = true;
+    raft::Time m_lastPlayhead{};  // when the range was last updated
     bool m_keepsUp = true;        // a part of the run is shown, and moves along with the playhead
     QPixmap m_resting;            // null: to be drawn anew
     std::uint64_t m_indexed = 0;  // the events that m_model covers

@@ -201,7 +201,7 @@ void DefaultLayout::apply(Workspace workspace, const QStringList& extras)
     // Of those that share a place, the last one ends up in front.
     const std::array fronts = workspace == Workspace::Analyze
         ? std::array{"events", "logs", "clients", "charts"}
-        : std::array{"events", "legend", "logs", "faults"};
+        : std::array{"costs", "legend", "logs", "faults"};
     for (const char* id : fronts) {
         if (!m_context.panels.dock(id)->isHidden())
             m_context.panels.dock(id)->raise();

@@ -18,6 +18,7 @@
 #include <QMouseEvent>
 #include <QSettings>
 #include <QStatusBar>
+#include <QStringEncoder>
 
 #include <algorithm>
 #include <utility>
@@ -308,6 +309,20 @@ void Workspaces::apply(const Layout& layout)
         if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
             m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
     }
+    addCostsTo(layout);
+}
+
+// A layout of release 0.8 or earlier does not name Costs, which then becomes a tab behind Events.
+void Workspaces::addCostsTo(const Layout& layout)
+{
+    QDockWidget* costs = m_context.panels.dock("costs");
+    QDockWidget* events = m_context.panels.dock("events");
+    const QByteArray name = QStringEncoder(QStringEncoder::Utf16BE).encode(costs->objectName());
+    if (layout.state.contains(name) || events->isFloating())
+        return;
+    const bool isShown = shownWorkspace() == Workspace::Faults && !events->isHidden();
+    m_window.tabifyDockWidget(events, costs);
+    costs->setVisible(isShown);
 }
 
 // The task is a tab beside the legend, wherever the user has docked that.

@@ -67,6 +67,7 @@ private:
     void writeSettings();
     void arrange();
     void apply(const Layout& layout);
+    void addCostsTo(const Layout& layout);
     void updateBars();
     void updateTimeline();
     void updateTask();

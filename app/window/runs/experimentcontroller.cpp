@@ -9,7 +9,6 @@
 #include "app/window/experiments/oddspane.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
-#include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/scenario/odds/oddswords.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/events/headline.h"
@@ -61,7 +60,7 @@ void ExperimentController::declareActions()
         .does([this] {
             showDialog();
             if (m_dialog->isOfIncident() && !whyNotAsk() && m_own.trace.lock() == m_context.session.trace())
-                askAbout(*ui::nearestOutage(m_context.session)); // There may be a newer one.
+                askAbout(outageInQuestion()); // There may be a newer one.
         });
     ActionBuilder(m_context.actions, QStringLiteral("run/back"), "time.luck", "dice")
         .words(QT_TRANSLATE_NOOP("app::actions", "Was that luck?"),
@@ -70,9 +69,7 @@ void ExperimentController::declareActions()
                                  "timeouts and rules."))
         .keys({QKeySequence(Qt::ALT | Qt::Key_Z)})
         .unless([this] { return isVisiting() ? std::nullopt : whyNotAsk(); })
-        .does([this] {
-            askAbout(isVisiting() ? raft::index::Outage() : *ui::nearestOutage(m_context.session));
-        });
+        .does([this] { askAbout(isVisiting() ? raft::index::Outage() : outageInQuestion()); });
 }
 
 void ExperimentController::showDialog()
@@ -85,7 +82,7 @@ void ExperimentController::showDialog()
             if (const auto why = whyNotAsk())
                 QMessageBox::information(m_dialog, m_dialog->windowTitle(), *why);
             else
-                askAbout(*ui::nearestOutage(m_context.session));
+                askAbout(outageInQuestion());
         });
     }
     m_dialog->show();
@@ -112,15 +109,14 @@ bool ExperimentController::isVisiting() const
 
 void ExperimentController::refreshOffer()
 {
-    const ui::Session& session = m_context.session;
-    if (isVisiting())
-        return m_context.headline.setOffer(ui::Headline::Offer::Return);
-    const bool mayAsk = !whyNotAsk();
-    const auto aftermath =
-        mayAsk ? ui::why::aftermathAt(session.index(), session.state(), session.playhead()) : std::nullopt;
-    const bool tellsOutage =
-        (aftermath && aftermath->outage != nullptr) || (mayAsk && ui::chosenOutage(session) != nullptr);
-    m_context.headline.setOffer(tellsOutage ? ui::Headline::Offer::Repeat : ui::Headline::Offer::None);
+    using enum ui::Headline::Offer;
+    m_context.headline.setOffer(isVisiting() ? Return : whyNotAsk() ? None : Repeat);
+}
+
+const raft::index::Outage& ExperimentController::outageInQuestion() const
+{
+    const raft::index::Outage* told = m_context.headline.toldOutage();
+    return told != nullptr ? *told : *ui::nearestOutage(m_context.session);
 }
 
 void ExperimentController::askAbout(const raft::index::Outage& outage)

@@ -45,6 +45,7 @@ private:
     [[nodiscard]] std::optional<QString> whyNotAsk() const;
     [[nodiscard]] bool isVisiting() const;
     void refreshOffer();
+    [[nodiscard]] const raft::index::Outage& outageInQuestion() const; // The run must have one.
     void watch(const raft::odds::Incident& incident, const raft::odds::Trial& trial);
     void returnToOwnRun();
     void apply(const raft::odds::Value& value);

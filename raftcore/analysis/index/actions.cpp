@@ -68,6 +68,27 @@ std::span<const std::size_t> Actions::healedIn(Time from, Time to) const
     return {first, std::ranges::upper_bound(first, m_healed.end(), to, {}, end)};
 }
 
+std::vector<ActionPeriod> Actions::periodsIn(Time from, Time to) const
+{
+    std::vector<ActionPeriod> periods;
+    for (std::size_t i = 1; i < m_all.size() && m_all[i].from <= to; ++i) {
+        const Action& action = m_all[i];
+        const std::size_t earlier = periods.size();
+        if (action.spans.empty() && action.from >= from)
+            periods.push_back({i, std::nullopt, action.from, action.from, true});
+        for (const std::size_t position : action.spans) {
+            const FaultSpan& span = m_faults[position];
+            if (span.from > to || span.to.value_or(from) < from)
+                continue;
+            if (periods.size() == earlier || periods.back().to.value_or(span.from) < span.from)
+                periods.push_back({i, position, span.from, span.to, periods.size() == earlier});
+            else if (std::optional<Time>& end = periods.back().to)
+                end = span.to ? std::max(end, span.to) : std::nullopt;
+        }
+    }
+    return periods;
+}
+
 void Actions::takeCommand(const CommandGiven& given, const Event& event)
 {
     const Result<cluster::Command> read = cluster::commandFromTrace(given.command);
@@ -88,7 +109,9 @@ std::size_t Actions::actionOfInstant(const Event& event)
     if (m_all.size() == 1 || m_all.back().from != event.t)
         m_all.push_back({.from = event.t,
                          .event = m_given.event != 0 ? m_given.event : event.n,
+                         .lane = freeLane(),
                          .dataCenters = m_dataCenters});
+    m_lanes = std::max(m_lanes, m_all.back().lane + 1);
     return m_all.size() - 1;
 }
 
@@ -132,9 +155,6 @@ void Actions::begin(const FaultBegan& began, const Event& event)
     const Origin origin =
         earlier ? *earlier : Origin{actionOfInstant(event), m_given.fault ? m_given.event : 0};
     Action& action = m_all[origin.action];
-    if (action.spans.empty())
-        action.lane = freeLane();
-    m_lanes = std::max(m_lanes, action.lane + 1);
 
     const bool repeats = began.repeat && began.repeat->every > Duration();
     if (const Fault& asked = repeats ? m_given.fault.value_or(began.fault) : began.fault;

@@ -43,6 +43,15 @@ struct Action {
     }
 };
 
+// A time in which an action has a fault without a break. An action without faults has one of no length.
+struct ActionPeriod {
+    std::size_t action = 0;
+    std::optional<std::size_t> fault{}; // its first
+    Time from{};
+    std::optional<Time> to{}; // none: it still lasts
+    bool isFirst = false;     // of those of its action that were asked for
+};
+
 // The actions of a run, and the faults that they began.
 class Actions {
 public:
@@ -61,6 +70,8 @@ public:
     [[nodiscard]] const std::map<trace::FaultId, std::size_t>& acting() const { return m_acting; }
     // The positions of those that ended in a period, both ends included.
     [[nodiscard]] std::span<const std::size_t> healedIn(Time from, Time to) const;
+    [[nodiscard]] std::vector<ActionPeriod> periodsIn(Time from,
+                                                      Time to) const; // by action, and then by time
     [[nodiscard]] int lanes() const { return m_lanes; }
 
 private:

@@ -21,6 +21,28 @@ void addOutcome(Phase& phase, const Timeline& timeline)
         phase.firstCandidacy = std::max(phase.from, election->second.begun);
 }
 
+// Pre-votes begin no term. So if the term before them is won after all, they are part of its phase.
+void addOutcomes(Phases& phases, const Timeline& timeline)
+{
+    Phases all;
+    for (Phase& phase : phases) {
+        if (phase.wait.kind == Wait::Kind::Election)
+            addOutcome(phase, timeline);
+        if (phase.wait.kind == Wait::Kind::Election && !phase.firstCandidacy && !all.empty()
+            && all.back().wait.kind == Wait::Kind::Election) {
+            Phase longer = all.back();
+            longer.until = phase.until;
+            addOutcome(longer, timeline);
+            if (!longer.winner.isEmpty()) {
+                all.back() = std::move(longer);
+                continue;
+            }
+        }
+        all.push_back(std::move(phase));
+    }
+    phases = std::move(all);
+}
+
 } // namespace
 
 Phases phasesOf(const Timeline& timeline, const Outage& outage, Time now)
@@ -44,10 +66,7 @@ Phases phasesOf(const Timeline& timeline, const Outage& outage, Time now)
         if (isFollowed && wait->kind == Wait::Kind::Timeout && next->kind != Wait::Kind::NoMajority)
             phase.timedOut = next->term > wait->term ? next->node : NodeId();
     }
-    for (Phase& phase : phases) {
-        if (phase.wait.kind == Wait::Kind::Election)
-            addOutcome(phase, timeline);
-    }
+    addOutcomes(phases, timeline);
     return phases;
 }
 

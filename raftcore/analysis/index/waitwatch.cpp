@@ -17,9 +17,9 @@ bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
 
 std::optional<How> resignationFor(const Why& reason)
 {
-    if (std::holds_alternative<why::ConfigurationChanged>(reason))
-        return How::Removed;
-    return std::holds_alternative<why::QuorumLost>(reason) ? std::optional(How::SteppedDown) : std::nullopt;
+    if (std::holds_alternative<why::HigherTerm>(reason))
+        return std::nullopt;
+    return std::holds_alternative<why::NotMember>(reason) ? How::Removed : How::SteppedDown;
 }
 
 } // namespace
@@ -245,12 +245,17 @@ LeaderLoss WaitWatch::lossOf(const NodeId& leader, Term term)
     LeaderLoss loss{.leader = leader, .term = term};
     const Node own = node(leader);
     const Ruling ruling = judge().canCommit(leader, *own.configuration);
-    const auto isEnoughWithout = [&](std::initializer_list<Obstacle> obstacles) {
-        const auto counts = [&](const NodeId& id) {
-            const NodeObstacle voter = judge().acknowledges(id, leader);
-            return voter.counts() || std::ranges::count(obstacles, voter.obstacle) > 0;
-        };
+    const auto isEnough = [&](const Judge::Counts& counts) {
         return judge().count(leader, *own.configuration, counts).isEnough();
+    };
+    const auto wouldAcknowledge = [&](const NodeId& id) {
+        const NodeObstacle voter = judge().acknowledges(id, leader);
+        return voter.counts() || voter.obstacle == Obstacle::LaterTerm;
+    };
+    const auto isLinked = [&](const NodeId& id) {
+        return id == leader
+            || (judge().links().effectOn(leader, id, MessageKind::AppendEntries).stoppedBy == nullptr
+                && judge().links().effectOn(id, leader, MessageKind::EntriesAccepted).stoppedBy == nullptr);
     };
     if (ruling.own.obstacle >= Obstacle::Paused) {
         loss.how = ruling.own.obstacle == Obstacle::Down ? How::Crashed : How::Paused;
@@ -259,7 +264,7 @@ LeaderLoss WaitWatch::lossOf(const NodeId& leader, Term term)
         loss.by = transfer->second;
     } else if (const std::optional<How> resigned = m_offices[leader].resigned) {
         loss.how = *resigned;
-    } else if (own.term > term || isEnoughWithout({Obstacle::LaterTerm})) {
+    } else if (own.term > term || isEnough(wouldAcknowledge)) {
         loss.how = How::Deposed;
         loss.higherTerm = own.term;
         for (const NodeId& voter :
@@ -270,9 +275,7 @@ LeaderLoss WaitWatch::lossOf(const NodeId& leader, Term term)
             began != elections.end() && !began->second.ballots.empty())
             loss.by = began->second.ballots.front().candidate;
     } else {
-        const bool isOfLinks =
-            isEnoughWithout({Obstacle::LaterTerm, Obstacle::RequestsStopped, Obstacle::RepliesStopped});
-        loss.how = isOfLinks ? How::CutOff : How::LostVoters;
+        loss.how = isEnough(isLinked) ? How::LostVoters : How::CutOff;
     }
     return loss;
 }

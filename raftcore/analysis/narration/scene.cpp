@@ -250,10 +250,31 @@ Text jointNotice(const ClusterState& state, bool knowsProgress)
         + SceneTr::tr("New %1", "voters and their count").arg(countOf(members->voters));
 }
 
+namespace {
+
+// The requests of a stream that have waited for longer than an election takes. Quicker replies must not hide them.
+int hangingRequestsOf(const std::string& client, const ClusterState& state)
+{
+    return client == userClient ? 0
+                                : static_cast<int>(std::ranges::count_if(
+                                      state.requests, [&](const raft::trace::PendingRequest& each) {
+                                          return each.request.client == client
+                                              && state.t - each.askedAt > state.tuning.electionTimeoutMax;
+                                      }));
+}
+
+} // namespace
+
 std::vector<const ClientRequestView*> requestsOf(const ClusterState& state, raft::Time freshSince)
 {
     std::vector<const ClientRequestView*> shown;
     for (const raft::trace::ClientView& client : state.clients) {
+        if (!client.history.empty() && hangingRequestsOf(client.id, state) > 1) {
+            const auto waiting = std::ranges::find_if(
+                client.history, [](const ClientRequestView& asked) { return !asked.response; });
+            shown.push_back(waiting != client.history.end() ? &*waiting : &client.history.back());
+            continue;
+        }
         const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
         for (const ClientRequestView& asked : client.history) {
             const bool isFresh = !asked.response || asked.changedAt > freshSince || isPlayedByMoves(state);
@@ -291,6 +312,9 @@ RequestLabel labelOf(const ClientRequestView& asked, const ClusterState& state)
     if (request.client != userClient)
         what = text::plain(request.client, 8) + ": " + what;
     const Text where = "→ " + text::of(asked.node);
+    if (const int hanging = hangingRequestsOf(request.client, state); hanging > 1)
+        return {text::plain(request.client, 8), where,
+                SceneTr::tr("%1 hang", "two or more requests").arg(hanging)};
     if (!asked.response)
         return {what, where, SceneTr::tr("waiting…")};
     if (asked.response->outcome == Outcome::Refused)

@@ -83,10 +83,19 @@ AftermathWords wordsOfOutage(const Timeline& timeline, const Outage& outage, Tim
 {
     constexpr std::size_t maxParts = 40; // Thinner parts could not be clicked.
     const raft::index::Phases phases = phasesOf(timeline, outage, now);
-    AftermathWords words{outageHeadline(timeline, outage, now), lossWords(outage, now)};
+    AftermathWords words{Tr::tr("%1.").arg(outageHeadline(timeline, outage, now)), lossWords(outage, now)};
     words.isInOrder = phases.size() <= maxParts;
     addBar(words, timeline, phases);
     return words;
+}
+
+void addRequests(AftermathWords& words, const Cost& cost)
+{
+    if (cost.failed > 0)
+        addSentence(words.sentence,
+                    Tr::tr("%Ln requests have failed.", nullptr, static_cast<int>(cost.failed)));
+    if (cost.hanging > 0)
+        addSentence(words.sentence, Tr::tr("%Ln requests hang.", nullptr, static_cast<int>(cost.hanging)));
 }
 
 AftermathWords wordsOfRow(const Timeline& timeline, const Cost& cost, const ClusterState& state, Time now)

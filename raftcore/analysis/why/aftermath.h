@@ -32,6 +32,8 @@ struct AftermathWords {
 };
 AftermathWords wordsOfOutage(const raft::index::Timeline& timeline, const raft::index::Outage& outage,
                              raft::Time now);
+// Adds the failed and the hanging requests of the outage's row to the headline.
+void addRequests(AftermathWords& words, const raft::index::Cost& cost);
 AftermathWords wordsOfRow(const raft::index::Timeline& timeline, const raft::index::Cost& cost,
                           const raft::trace::ClusterState& state, raft::Time now);
 

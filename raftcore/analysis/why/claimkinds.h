@@ -561,16 +561,14 @@ inline const Fact<NodeId, At> removedWithoutTransfer{
                         "The change removed the leader %1 at %2. A leadership transfer before it avoids the "
                         "wait for a timeout."),
     Blocks, cite::dissertation("4.2.2")};
-inline const Fact<Nodes, Count> requestsHang{
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "Requests that have waited at %1 for longer than an election timeout: %2."),
-    Blocks};
+inline const Fact<Nodes> requestsHang{RAFT_TRANSLATE_NOOP("ui::why", "The requests at %1 get no reply."),
+                                      Blocks};
 inline const Fact<NodeId, At> diskNotWritten{RAFT_TRANSLATE_NOOP(
     "ui::why", "%1 kept running, because it had nothing to write. The first write would have stopped it.")};
-inline const Fact<NodeId, At, Duration, Duration> leaderDiskNotWritten{
+inline const Fact<NodeId, Duration, Duration, At> leaderDiskNotWritten{
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 kept running, because it had nothing to write. The first write would have "
-                        "stopped this leader, and cost an election timeout of %3 to %4.")};
+                        "stopped this leader, and cost an election timeout of %2 to %3.")};
 inline const Fact<Faults, At, Instant> outageFollowed{
     RAFT_TRANSLATE_NOOP("ui::why", "The outage followed %1 at %2."), Blocks};
 inline const Fact<Count, Duration, Duration, At> roundsOutlastTimeout{

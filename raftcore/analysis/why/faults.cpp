@@ -21,16 +21,13 @@ using raft::index::Cost, raft::index::FaultSpan, raft::index::Outage;
 void tellHangingRequests(Draft& draft)
 {
     Nodes nodes;
-    Count count = 0;
     for (const PendingRequest& each : draft.state.requests) {
-        if (draft.state.t - each.askedAt <= draft.state.tuning.electionTimeoutMax)
-            continue;
-        ++count;
-        if (!isAmong(nodes, each.node))
+        if (draft.state.t - each.askedAt > draft.state.tuning.electionTimeoutMax
+            && !isAmong(nodes, each.node))
             nodes.push_back(each.node);
     }
-    if (count > 0)
-        draft.say(says::requestsHang(nodes, count));
+    if (!nodes.empty())
+        draft.say(says::requestsHang(nodes));
 }
 
 // The fault has brought no outage, but it may have slowed the writes down, or cut some clients off.
@@ -57,8 +54,8 @@ void tellUnwrittenDisk(Draft& draft, const FaultSpan& span)
     const raft::index::Reign* own = lastLeadership(draft.evidence, span.began, *node);
     const RaftTuning& tuning = draft.state.tuning;
     draft.say(own != nullptr && (own->ended == 0 || own->ended > span.healed)
-                  ? says::leaderDiskNotWritten(*node, {span.began}, tuning.electionTimeoutMin,
-                                               tuning.electionTimeoutMax)
+                  ? says::leaderDiskNotWritten(*node, tuning.electionTimeoutMin, tuning.electionTimeoutMax,
+                                               {span.began})
                   : says::diskNotWritten(*node, {span.began}));
 }
 
@@ -108,7 +105,8 @@ void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault,
     };
     if (std::ranges::any_of(voters, missesOnlyHeartbeats))
         tellWhoHears(draft, leader);
-    else if (std::ranges::count(voters, &fault.fault, &raft::index::NodeObstacle::fault) == 0)
+    else if (evidence.run.timeline().actions().all()[cost.action].faults.size() == 1
+             && std::ranges::count(voters, &fault.fault, &raft::index::NodeObstacle::fault) == 0)
         tellFault(draft, fault.fault);
     tellObstacles(draft, leader.id, voters);
     // With a later change, what has happened since may not be this fault's doing.

@@ -41,20 +41,6 @@ Text triggerWords(const Timeline& timeline, const Trigger& trigger)
     return {};
 }
 
-Text lengthAndTrigger(const Timeline& timeline, const Outage& outage, Time now)
-{
-    Text length = text::duration(outage.length(now));
-    if (!outage.until || *outage.until > now)
-        length = Tr::tr("%1 so far", "a duration").arg(length);
-    const Text trigger = triggerWords(timeline, outage.trigger);
-    if (trigger.isEmpty())
-        return Tr::tr("No commits for %1").arg(length);
-    return outage.trigger.kind == Trigger::Kind::Fault
-        ? Tr::tr("No commits for %1 after %2", "faults, as after “without”").arg(length, trigger)
-        : Tr::tr("No commits for %1 after %2", "the restart of S1, the membership change")
-              .arg(length, trigger);
-}
-
 Text wordsOf(const LeaderLoss& loss)
 {
     const Text leader = text::of(loss.leader), other = text::of(loss.by);
@@ -93,14 +79,23 @@ std::vector<trace::Fault> faultsBegunAt(const Timeline& timeline, Time time)
 
 Text outageHeadline(const Timeline& timeline, const Outage& outage, Time now)
 {
-    return Tr::tr("%1.").arg(lengthAndTrigger(timeline, outage, now));
+    Text length = text::duration(outage.length(now));
+    if (!outage.until || *outage.until > now)
+        length = Tr::tr("%1 so far", "a duration").arg(length);
+    const Text trigger = triggerWords(timeline, outage.trigger);
+    if (trigger.isEmpty())
+        return Tr::tr("No commits for %1").arg(length);
+    return outage.trigger.kind == Trigger::Kind::Fault
+        ? Tr::tr("No commits for %1 after %2", "faults, as after “without”").arg(length, trigger)
+        : Tr::tr("No commits for %1 after %2", "the restart of S1, the membership change")
+              .arg(length, trigger);
 }
 
 Text outageSentence(const Timeline& timeline, const Outage& outage, Time now)
 {
     const Text phases = listOf(wordsOfTotals(timeline, phasesOf(timeline, outage, now)));
-    Text words = phases.isEmpty() ? outageHeadline(timeline, outage, now)
-                                  : Tr::tr("%1: %2.").arg(lengthAndTrigger(timeline, outage, now), phases);
+    Text words = phases.isEmpty() ? Tr::tr("%1.").arg(outageHeadline(timeline, outage, now))
+                                  : Tr::tr("%1: %2.").arg(outageHeadline(timeline, outage, now), phases);
     if (outage.losses.size() != 1 || outage.losses.front().how != LeaderLoss::How::Crashed)
         words = text::twoSentences(words, lossWords(outage, now));
     return words;

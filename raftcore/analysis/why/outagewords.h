@@ -8,7 +8,7 @@
 namespace ui::why {
 
 // These tell it as far as it has passed by `now`.
-// "No commits for 412 ms after the crash of S3."
+// "No commits for 412 ms after the crash of S3", without a period
 Text outageHeadline(const raft::index::Timeline& timeline, const raft::index::Outage& outage, raft::Time now);
 // The headline with the time in each kind of phase, the longest first, and how the leader was lost unless it crashed.
 Text outageSentence(const raft::index::Timeline& timeline, const raft::index::Outage& outage, raft::Time now);

@@ -97,7 +97,7 @@ Words ofCommit(const Wait& wait)
                       .arg(disks.arg(nodesInRows(wait.disks)), leader),
             wait.links.empty() ? Tr::tr("disks", "a phase") : Tr::tr("disks and links", "a phase")};
     if (!wait.links.empty())
-        return {Tr::tr("waiting for the links between %1 and %2", "2 s …").arg(leader, links),
+        return {Tr::tr("waiting for %1's links to %2", "2 s …").arg(leader, links),
                 Tr::tr("links", "a phase")};
     return {Tr::tr("for %1 to commit over its links and disks", "2 s …").arg(leader),
             Tr::tr("commit", "a phase")};
@@ -129,24 +129,44 @@ Words ofPhase(const Timeline& timeline, const Phase& phase)
 // "for 5 elections (3 split votes and 2 won)"
 Text ofElections(const Timeline& timeline, const raft::index::Phases& phases)
 {
-    std::vector<Term> failed;
-    int count = 0, won = 0;
+    std::map<Term, const Phase*> terms; // A leader that does not last can interrupt the pre-votes of a term.
     for (const Phase& phase : phases) {
-        if (phase.wait.kind != Wait::Kind::Election)
+        if (phase.wait.kind == Wait::Kind::Election)
+            terms[phase.wait.term] = &phase;
+    }
+    if (terms.size() == 1)
+        return ofElection(timeline, *terms.begin()->second).clause;
+    std::vector<Term> failed;
+    int won = 0;
+    for (const auto& [term, phase] : terms) {
+        if (!phase->firstCandidacy || phase->isOpen)
             continue;
-        ++count;
-        won += phase.winner.isEmpty() ? 0 : 1;
-        if (phase.winner.isEmpty() && phase.firstCandidacy && !phase.isOpen
-            && std::ranges::count(std::span(failed).last(failed.empty() ? 0 : 1), phase.wait.term) == 0)
-            failed.push_back(phase.wait.term);
+        if (timeline.leadership().elections().at(term).hasLeader)
+            ++won;
+        else
+            failed.push_back(term);
     }
     TextList outcomes = failureWords(timeline.leadership(), failed);
     if (won > 0)
         outcomes.push_back(Tr::tr("%1 won", "a number of elections").arg(won));
-    const Text words = Tr::tr("for %1 elections", "2 s …; two or more").arg(count);
+    const Text words = Tr::tr("for %1 elections", "2 s …; two or more").arg(terms.size());
     return outcomes.empty()
         ? words
         : Tr::tr("%1 (%2)", "for 5 elections; their outcomes").arg(words, Text::list(outcomes));
+}
+
+Words ofCommits(const raft::index::Phases& phases)
+{
+    const bool hasDisks =
+        std::ranges::any_of(phases, [](const Phase& each) { return !each.wait.disks.empty(); });
+    const bool hasLinks = std::ranges::any_of(phases, [](const Phase& each) {
+        return !each.wait.links.empty()
+            || (each.wait.kind == Wait::Kind::Commit && !each.wait.peer.isEmpty());
+    });
+    if (hasDisks == hasLinks)
+        return {Tr::tr("waiting for disks and links", "2 s …"), Tr::tr("disks and links", "a phase")};
+    return hasDisks ? Words{Tr::tr("waiting for disks", "2 s …"), Tr::tr("disks", "a phase")}
+                    : Words{Tr::tr("waiting for links", "2 s …"), Tr::tr("links", "a phase")};
 }
 
 Words ofSeveral(const Timeline& timeline, const raft::index::Phases& phases, const Phase& longest)
@@ -169,11 +189,7 @@ Words ofSeveral(const Timeline& timeline, const raft::index::Phases& phases, con
     const auto namesOthers = [&](const Phase& each) {
         return each.wait.kind == Wait::Kind::Commit && ofCommit(each.wait).clause != words.clause;
     };
-    if (std::ranges::any_of(phases, namesOthers))
-        words.clause =
-            Tr::tr("for commits, of which the longest took %1 %2", "2 s …; 1 s; waiting for the disk of S1")
-                .arg(text::duration(longest.length()), words.clause);
-    return words;
+    return std::ranges::any_of(phases, namesOthers) ? ofCommits(phases) : words;
 }
 
 } // namespace

@@ -11,6 +11,7 @@
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/outagewords.h"
 #include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
@@ -225,6 +226,7 @@ private:
     {
         using namespace trace;
         narrate(event);
+        narrateOutage(event);
         markLog(event);
         m_state.apply(event);
         const EventBody& body = event.body;
@@ -433,6 +435,16 @@ private:
         m_sentences.add(frame(), row);
         if (std::holds_alternative<LogTruncated>(event.body))
             m_overwriteFrame = frame();
+    }
+
+    void narrateOutage(const trace::Event& event)
+    {
+        const index::Timeline& timeline = runIndex().timeline();
+        const index::Outage* outage = outageAt(timeline.outages(), event.t - Duration(1));
+        if (outage == nullptr || outage->ended != event.n)
+            return;
+        const Text headline = ui::why::outageHeadline(timeline, *outage, event.t);
+        m_sentences.add(frame(), {textOf({}), textOf(headline), 1, ui::readingTime(headline).count(), 0, 0});
     }
 
     // The state must be the one before the event.

@@ -227,22 +227,24 @@ private Q_SLOTS:
         const Timeline model = read(store);
         const Range range = wholeRun(store->lastTime());
         const Layout layout = layOut(model, measures, {1440, 200}, range, store->lastTime(), 0);
-        QCOMPARE(layout.faults.size(), model.faults().size());
+        QCOMPARE(layout.faults.size(), model.actions().all().size() - 1);
         for (const FaultShape& shape : layout.faults) {
-            const FaultSpan& fault = model.faults()[shape.fault];
-            QCOMPARE(shape.acts, !fault.to.has_value());
+            const FaultSpan& fault = model.faults().at(shape.period.fault.value());
+            QCOMPARE(shape.period.to, fault.to);
             QVERIFY(std::abs(shape.rect.left() - xOf(fault.from, range, layout.frame)) < 0.5);
             QVERIFY(layout.frame.faults.contains(shape.rect));
         }
     }
 
-    void fiveFaultsAtOnceDoNotCoverEachOther()
+    void eachActionHasOneLane()
     {
         ui::test::SampleRun run(5);
-        for (std::size_t i = 1; i <= 5; ++i)
+        for (std::size_t i = 1; i <= 5; ++i) {
+            run.at(Time(i <= 3 ? 1'000 : 1'000 * i));
             run.fault(i, raft::trace::fault::StallDisk{NodeId::numbered(i)});
+        }
         const Layout layout = layOut(read(run.store()), measures, {1000, 200}, wholeRun(Time(1'000'000)), Time(1'000'000), 0);
-        QCOMPARE(layout.faults.size(), std::size_t{5});
+        QCOMPARE(layout.faults.size(), std::size_t{3});
         for (std::size_t i = 1; i < layout.faults.size(); ++i)
             QVERIFY(layout.faults[i].rect.top() >= layout.faults[i - 1].rect.bottom());
     }

@@ -10,8 +10,11 @@
 #include "ui/clients/clientspanel.h"
 #include "ui/events/eventlist.h"
 #include "ui/events/headline.h"
+#include "ui/events/phasebar.h"
+#include "ui/faults/costspanel.h"
 #include "ui/timeline/timelineview.h"
 
+#include <QPushButton>
 #include <QTreeView>
 
 namespace tst_faultcosts {
@@ -81,9 +84,9 @@ private Q_SLOTS:
 
     void theSentenceSumsUpTheOutageAndNeverTellsTheStream()
     {
-        QVERIFY2(sentence().contains(QRegularExpression(
-                     "^No commits for .* after the crash of S.: .* split votes, and then S. won")),
-                 qPrintable(sentence()));
+        QVERIFY2(sentence().contains(QRegularExpression(R"(^No commits for .* after the crash of S.\.)")), qPrintable(sentence()));
+        QVERIFY2(view<ui::PhaseBar>().accessibleDescription().contains(QRegularExpression("timed out; .* split vote.* won term .* to commit")),
+                 qPrintable(view<ui::PhaseBar>().accessibleDescription()));
         for (Time at = 600ms; at < 9s; at += 130ms) {
             session().seek(at);
             QVERIFY2(!sentence().contains("“stream”") && !sentence().contains("set k"),
@@ -106,6 +109,79 @@ private Q_SLOTS:
         QTRY_VERIFY(!session().isRunning());
         QCOMPARE(session().playhead(), session().index().timeline().outages().front().until);
         QCOMPARE(session().rate(), 1.0);
+    }
+
+    void theBarGrowsWhileTheOutageLasts()
+    {
+        for (const Time at : {2s, 3s, 4s}) {
+            session().seek(at);
+            QVERIFY2(sentence().contains("so far after the disk stall"), qPrintable(sentence()));
+            QCOMPARE(view<ui::PhaseBar>().parts().back().until, at);
+            QVERIFY(view<ui::PhaseBar>().isVisible() && !view<ui::Headline>().findChild<QPushButton*>()->isVisible());
+        }
+    }
+
+    void aClickOnAPhaseGoesThereAndTheBarStays()
+    {
+        (void)sentence();
+        auto& bar = view<ui::PhaseBar>();
+        const std::vector<ui::why::PhaseWords> parts = bar.parts();
+        QVERIFY(parts.size() > 3);
+        for (const std::size_t part : {2U, 0U}) {
+            view<ui::TimelineView>().setRange({1s, 2s});
+            QTest::mouseClick(&bar, Qt::LeftButton, {}, bar.areaOf(part).center().toPoint());
+            QCOMPARE(session().playhead(), parts[part].from);
+            QVERIFY(sentence().startsWith("No commits for") && bar.parts() == parts);
+        }
+        QTest::keyClick(&bar, Qt::Key_Right);
+        QCOMPARE(session().playhead(), parts[1].from);
+    }
+
+    void theTimelineFollowsAJump()
+    {
+        auto& timeline = view<ui::TimelineView>();
+        timeline.setRange({8s, 9s});
+        session().seek(2s);
+        (void)sentence();
+        QVERIFY(timeline.range().from < 2s && timeline.range().to > 2s && timeline.range().length() == 1s);
+    }
+
+    void aRowOfCostsTellsWhereItsTimeWent()
+    {
+        QVERIFY(m_shown->run("view.workspace.faults"));
+        const auto back = qScopeGuard([this] { m_shown->run("view.workspace.analyze"); });
+        auto& costs = view<ui::CostsPanel>();
+        QTRY_VERIFY(costs.isVisible());
+        const auto names = [&] {
+            (void)sentence();
+            QStringList all;
+            for (int row = 0; row < costs.rowCount(); ++row)
+                all << costs.item(row, 0)->text();
+            return all.join(u'|');
+        };
+        QCOMPARE(names(), "No fault|Make the election timer of S1 expire|The disk of every node is stalled|S1 is down|Turn on the rule “Randomized election timeouts”|Whole run");
+        QVERIFY(costs.item(2, 0)->font().weight() > costs.item(3, 0)->font().weight());
+
+        QTest::mouseClick(costs.viewport(), Qt::LeftButton, {}, costs.visualItemRect(costs.item(2, 1)).center());
+        QVERIFY(session().timeMarks().stretch() == ui::TimeMarks::Stretch(1s, 6s));
+        QVERIFY2(sentence().startsWith("The disk of every node is stalled: an outage of 3.5"), qPrintable(sentence()));
+        QCOMPARE(view<ui::PhaseBar>().parts().front().length, 3500ms);
+        QCOMPARE(view<ui::Headline>().toldOutage(), &session().index().timeline().outages().front());
+        QVERIFY(view<ui::Headline>().findChild<QPushButton*>()->isVisible() && costs.rowCount() == 6);
+
+        QTest::keyClick(&costs, Qt::Key_Escape);
+        QVERIFY(!session().timeMarks().stretch());
+        session().seek(3s);
+        QCOMPARE(names(), "No fault|Make the election timer of S1 expire|The disk of every node is stalled|Whole run");
+        QCOMPARE(costs.item(3, ui::why::CostLine::Outage)->text(), "2 s");
+    }
+
+    void wasThatLuckStandsOnlyBesideAnOutage()
+    {
+        const auto* button = view<ui::Headline>().findChild<QPushButton*>();
+        QVERIFY(sentence().startsWith("No commits") && button->isVisible());
+        session().select(ui::EventRef{session().index().timeline().leadership().reigns().front().elected});
+        QVERIFY(!sentence().startsWith("No commits") && !button->isVisible());
     }
 
     void anElectionIsOneRowThatOpens()
@@ -148,8 +224,8 @@ private Q_SLOTS:
     void eachRequestIsAPointOverTheFaults()
     {
         const ui::ChartCanvas& canvas = *view<ui::ChartsView>().pane(ui::ChartsView::Requests)->canvas();
-        QCOMPARE(canvas.faults().size(), 2U);
-        QVERIFY(canvas.faults().front().name.contains("stalled"));
+        QCOMPARE(canvas.faults().size(), 4U);
+        QCOMPARE(canvas.faults().at(1).name, "the disk of every node is stalled");
         QVERIFY(session().index().statistics().unknown > 0);
         for (const raft::index::ReplyMark& reply : session().index().timeline().replies()) {
             const QPointF place = canvas.placeOf(

@@ -8,7 +8,6 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "tests/raftcore/analysis/predictions/moment.h"
-#include "tests/raftcore/analysis/why/countedoutages.h"
 #include "tests/raftcore/analysis/why/verifiers.h"
 
 #include <set>
@@ -283,10 +282,17 @@ std::int64_t badness(In s, const Symptom& symptom, cluster::Lab& lab)
         return times[times.size() / 2].count();
     }
     lab.runUntil(std::max(lab.now(), symptom.until));
-    if (symptom.kind == NoCommits)
-        return counted::timeIn(counted::outagesOf(counted::momentsOf(*lab.trace()), lab.now()), symptom.from,
-                               symptom.until)
-            .count();
+    if (symptom.kind == NoCommits || symptom.kind == LongPhase) {
+        const raft::index::RunIndex index = ui::indexOf(*lab.trace());
+        Duration sum{};
+        for (const raft::index::Outage& outage : index.timeline().outages()) {
+            for (const raft::index::Phase& phase : phasesOf(index.timeline(), outage, symptom.until)) {
+                if (symptom.kind == NoCommits || phase.wait.kind == symptom.phase)
+                    sum += std::max(Duration(), phase.until - std::max(phase.from, symptom.from));
+            }
+        }
+        return sum.count();
+    }
     const Scene run(lab.trace(), lab.trace()->size(), lab.now());
     const std::uint64_t first = run.run->firstAtOrAfter(symptom.from);
     const auto timeOf = [&](const std::vector<std::uint64_t>& ends) {
@@ -356,11 +362,12 @@ std::pair<Duration, std::ptrdiff_t> serviceWith(In s, const Symptom& symptom, co
     for (const std::string& json : commands)
         (void)(*lab)->give(*cluster::commandFromTrace(json));
     (*lab)->runUntil(until + 2 * timeout);
-    const std::vector<counted::Moment> moments = counted::momentsOf(*(*lab)->trace());
-    return {counted::timeIn(counted::outagesOf(moments, (*lab)->now()), {}, until)
-                + (moments.empty() ? until : moments.front().at),
-            std::ranges::count_if(counted::repliesOf(*(*lab)->trace()), [until](const auto& each) {
-                return each.isWrite && each.isAccepted && each.sent <= until;
+    const raft::index::RunIndex index = ui::indexOf(*(*lab)->trace());
+    const raft::index::Timeline& timeline = index.timeline();
+    const auto& leaders = timeline.leadership().reigns();
+    return {timeInOutages(timeline.outages(), {}, until) + (leaders.empty() ? until : leaders.front().from),
+            std::ranges::count_if(timeline.replies(), [until](const raft::index::ReplyMark& each) {
+                return each.op == ClientOp::Append && each.outcome == Outcome::Ok && each.at - each.took <= until;
             })};
 }
 
@@ -401,6 +408,8 @@ bool relieves(In s, const Change& change, const Symptom& symptom)
     using enum Symptom::Kind;
     if (symptom.kind == Unstable || symptom.kind == SlowCommit || symptom.kind == NoCommits)
         return before > 0 && 2 * after <= before;
+    if (symptom.kind == LongPhase)
+        return before > 0 && 3 * after <= 2 * before;
     if (symptom.kind == Deposed || symptom.kind == TermAhead || symptom.kind == Stale
         || symptom.kind == Violation)
         return before > 0 && after == 0;
@@ -563,6 +572,7 @@ void Verifiers::addExperiments()
 {
     add(says::cause, relieves);
     add(says::alsoCured, relieves);
+    add(says::shortened, relieves);
     add(says::causes, [](In s, const ui::why::Changes& all, const Symptom& symptom) {
         return std::ranges::all_of(all, [&](const Change& each) { return relieves(s, each, symptom); });
     });

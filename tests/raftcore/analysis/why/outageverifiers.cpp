@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Verifies what Why says of outages, and of what the clients saw.
-#include "tests/raftcore/analysis/why/countedoutages.h"
+#include "tests/raftcore/analysis/why/rawaccounts.h"
 #include "tests/raftcore/analysis/why/verifiers.h"
 
 namespace whyclaims {
@@ -9,60 +9,87 @@ namespace {
 
 using ui::why::Instant;
 
-// The outage that has this beginning. A write that a fault caught on its way has waited a little longer.
-std::optional<counted::Gap> gapFrom(In s, Time from)
+using raft::index::Phases;
+using ui::why::Spent;
+
+// The phases of the outage that begins then, if the raw events bear out each of them and the outage.
+Phases checkedPhases(In s, Time from)
 {
-    for (const counted::Gap& gap : counted::outagesOf(*s.run)) {
-        if (gap.from <= from && (from < gap.until || from == s.run->lastTime())
-            && from - gap.from <= s.state.tuning.electionTimeoutMax)
-            return gap;
-    }
-    return std::nullopt;
+    const raft::index::RunIndex index = ui::indexOf(*s.run);
+    const raft::index::Outage* outage = outageAt(index.timeline().outages(), from);
+    if (outage == nullptr || outage->from != from)
+        return {};
+    const rawaccounts::Run raw(s.run);
+    const Phases phases = phasesOf(index.timeline(), *outage, s.now);
+    const auto isTrue = [&](const raft::index::Phase& phase) { return raw.checkPhase(phase).isEmpty(); };
+    return raw.checkOutage(from, outage->until).isEmpty() && std::ranges::all_of(phases, isTrue) ? phases : Phases();
 }
 
-bool lasts(In s, Time from, Duration length)
+// The time in each kind of phase, the longest first.
+std::vector<Duration> totalsIn(const Phases& phases, const Spent& told)
 {
-    const auto gap = gapFrom(s, from);
-    return gap && gap->until == from + length;
+    std::map<raft::index::Wait::Kind, Duration> totals;
+    for (const raft::index::Phase& phase : phases)
+        totals[phase.wait.kind] += phase.until - phase.from;
+    if (std::ranges::any_of(told, [&](const auto& part) { return totals[part.kind] != part.length; }))
+        return {};
+    std::vector<Duration> lengths;
+    for (const auto& [kind, length] : totals)
+        lengths.push_back(length);
+    std::ranges::sort(lengths, std::greater());
+    return lengths;
 }
 
-bool isVictory(In s, At at, Id id, Term term)
+bool isLongestUntil(In s, Time from, const Spent& part, Time until)
 {
-    const auto* role = s.as<RoleChanged>(at.n, id);
-    return role != nullptr && role->to == Role::Leader && role->term == term;
+    const Phases phases = checkedPhases(s, from);
+    const std::vector<Duration> totals = totalsIn(phases, part);
+    return !totals.empty() && totals.front() == part.front().length && phases.back().until == until;
 }
 
-// Some writes are left out of a median, so the value need only be that of a write near the middle.
-bool isTypical(Duration value, const std::vector<Duration>& all)
+// The node has run from the beginning of the fault to its end, and has not written.
+bool hasNotWritten(In s, Id id, At began)
 {
-    const auto shorter = std::ranges::count_if(all, [value](Duration each) { return each < value; });
-    return std::ranges::count(all, value) > 0 && 4 * shorter <= 3 * std::ssize(all);
+    const auto ends = s.find<FaultHealed>({}, began.n, UINT64_MAX, [&](auto& each) { return each.id == s.as<FaultBegan>(began.n)->id; });
+    return !ends.empty() && s.stateAfter(ends.front()).node(id)->up && s.find<WriteStarted>(id, began.n, ends.front()).empty();
 }
 
 } // namespace
 
 void Verifiers::addOutageFacts()
 {
-    add(says::outageLasted, [](In s, Duration length, Instant from, Instant until) {
-        return until.time == from.time + length && until.time <= s.now && lasts(s, from.time, length);
+    add(says::actionCost, [](In s, const raft::index::Cost& row) {
+        return rawaccounts::Run(s.run, s.state.n).checkRow(row, row.until >= s.now).isEmpty();
     });
-    add(says::outageLasts, [](In s, Instant from) {
-        const auto gap = gapFrom(s, from.time);
-        return gap && gap->until >= s.state.t;
+    add(says::outageLasted, [](In s, Duration length, Instant from, Instant until, const Spent& longest) {
+        return until.time == from.time + length && isLongestUntil(s, from.time, longest, until.time);
     });
-    add(says::outageAhead, [](In s, Duration length, Instant from) {
-        return from.time >= s.now && lasts(s, from.time, length);
+    add(says::outageLasts, [](In s, Instant from, const Spent& longest) { return isLongestUntil(s, from.time, longest, s.now); });
+    add(says::restOfOutage, [](In s, const Spent& rest, Instant from) {
+        return totalsIn(checkedPhases(s, from.time), rest).size() == rest.size() + 1;
     });
-    add(says::officeEndsAhead, [](In s, Id id, Instant at) {
-        return isLeader(*s.history.stateAt(at.time - Duration(1)).node(id))
-            && !isLeader(*s.history.stateAt(at.time).node(id));
+    add(says::removedWithoutTransfer, [](In s, Id id, At at) {
+        const NodeState& node = *s.stateAfter(at.n).node(id);
+        return !isLeader(node) && !node.configuration.isVoter(id)
+            && isLeader(*s.history.stateAt(s.event(at.n).t - Duration(1)).node(id));
     });
-    add(says::noOutageSince, [](In s, At at) {
-        return counted::timeIn(counted::outagesOf(*s.run), s.event(at.n).t, s.now) == Duration();
+    add(says::requestsHang, [](In s, const Nodes& all) {
+        return eachOf(all, [&](Id id) {
+            return std::ranges::any_of(s.state.requests, [&](const PendingRequest& each) {
+                return each.node == id && s.now - each.askedAt > s.state.tuning.electionTimeoutMax;
+            });
+        });
+    });
+    add(says::diskNotWritten, hasNotWritten);
+    add(says::leaderDiskNotWritten, [](In s, Id id, Duration least, Duration most, At began) {
+        return hasNotWritten(s, id, began) && isLeader(*s.stateAfter(began.n).node(id))
+            && least == s.state.tuning.electionTimeoutMin && most == s.state.tuning.electionTimeoutMax;
     });
     add(says::outageFollowed, [](In s, const Faults& faults, At at, Instant from) {
         return std::ranges::count(faults, s.as<FaultBegan>(at.n)->fault) > 0 && s.event(at.n).t <= from.time
-            && gapFrom(s, from.time);
+            && s.find<FaultBegan>({}, s.run->firstAtOrAfter(s.event(at.n).t + Duration(1)), s.run->firstAtOrAfter(from.time + Duration(1)) - 1, [&](auto& later) {
+                   return std::ranges::count(s.history.stateAt(from.time).faults, later.id, &ActiveFault::id) > 0;
+               }).empty();
     });
     add(says::roundsOutlastTimeout, [](In s, Count leaders, Duration round, Duration timeout, At at) {
         return s.find<RoleChanged>({}, 1, UINT64_MAX, [](auto& role) { return role.to == Role::Leader; })
@@ -70,44 +97,6 @@ void Verifiers::addOutageFacts()
             == leaders
             && s.as<FaultBegan>(at.n)->repeat->lasts == round && round > timeout
             && timeout == s.state.tuning.electionTimeoutMax;
-    });
-    add(says::timedOutAndWon, [](In s, Id first, At timeout, Id winner, Term term, At won) {
-        const std::uint64_t instant = s.run->firstAtOrAfter(s.event(timeout.n).t);
-        const bool hasFired = !s.find<TimerFired>(first, instant, timeout.n).empty()
-            || !s.find<AdminGiven>(first, instant, timeout.n).empty();
-        return hasFired && timeout.n < won.n && isVictory(s, won, winner, term);
-    });
-    add(says::wonAfter, [](In s, Id winner, Term term, Duration after, At won, Instant from) {
-        return isVictory(s, won, winner, term) && after >= Duration()
-            && s.event(won.n).t == from.time + after;
-    });
-    add(says::failedInOutage, [](In s, Count count, Instant from, At end) {
-        Time previousEnd{};
-        for (const counted::Gap& gap : counted::outagesOf(*s.run))
-            previousEnd = gap.until <= from.time ? gap.until : previousEnd;
-        // A request from the very instant at which the previous outage ended may belong to either.
-        const auto failedSince = [&](Time time) {
-            return std::ranges::count_if(counted::repliesOf(*s.run), [&](const auto& each) {
-                return !each.isAccepted && each.at >= from.time && each.request <= end.n
-                    && each.request >= s.run->firstAtOrAfter(time);
-            });
-        };
-        return std::cmp_less_equal(failedSince(previousEnd + Duration(1)), count)
-            && std::cmp_less_equal(count, failedSince(previousEnd));
-    });
-    add(says::failedSince, [](In s, Count count, Instant from) {
-        return std::cmp_equal(count, std::ranges::count_if(counted::repliesOf(*s.run), [&](const auto& each) {
-                                  return !each.isAccepted && each.sent >= from.time && each.at <= s.now;
-                              }));
-    });
-    add(says::writeTimes, [](In s, Duration after, Duration before, Instant from, Instant until) {
-        std::vector<Duration> earlier, later;
-        for (const counted::Answered& each : counted::repliesOf(*s.run)) {
-            if (each.isWrite && each.isAccepted && each.at <= until.time
-                && (each.at < from.time || each.sent >= from.time))
-                (each.at < from.time ? earlier : later).push_back(each.at - each.sent);
-        }
-        return std::ranges::count(earlier, before) > 0 && isTypical(after, later);
     });
     add(says::followsByEntries, [](In s, Id id, Id leader, Index own, Index all) {
         const std::uint64_t recently =

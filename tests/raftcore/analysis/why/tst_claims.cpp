@@ -65,6 +65,10 @@ constexpr Run rareRuns[] = {
     {NETWORK "--nodes 3 --pause-node leader,for=500ms,every=700ms@200ms", 1500},
     {NETWORK "--nodes 3 --rules basic --isolate S1@200ms --append 5/s", 4000},
     {NETWORK "--nodes 3 --rules basic --rule-packet drop,types=heartbeat,to=S1@200ms --append 40/s", 700},
+    {NETWORK "--nodes 3 --members-single S1,S2@200ms", 900},
+    {NETWORK "--nodes 3 --append 20/s --cut S3->S1@200ms", 900},
+    {NETWORK "--nodes 3 --disk-full leader,for=100ms@200ms --disk-full S1,for=100ms@400ms", 900},
+    {"--nodes 3 --election 1s-2s --kill leader@200ms", 3000},
 };
 // clang-format on
 
@@ -98,8 +102,12 @@ std::vector<ui::Subject> subjectsOf(In s, test::Prng& random)
              {Index(1), node.commitIndex, node.commitIndex.next(), node.log.lastIndex().next()})
             all.emplace_back(ui::EntryRef{node.id, index});
     }
-    for (const ActiveFault& fault : s.state.faults)
-        all.emplace_back(ui::FaultRef{fault.id});
+    constexpr std::size_t maxEnded = 4; // A fault that repeats has many rounds.
+    for (std::size_t ended = 0; const std::uint64_t n : s.find<FaultBegan>({})) {
+        const FaultId id = s.as<FaultBegan>(n)->id;
+        if (std::ranges::count(s.state.faults, id, &ActiveFault::id) > 0 || ended++ < maxEnded)
+            all.emplace_back(ui::FaultRef{id});
+    }
     if (const ui::LinkRef link{anyOf(s.state.nodes).id, anyOf(s.state.nodes).id}; link.from != link.to)
         all.emplace_back(link);
     if (!s.state.inFlight.empty())

@@ -3,8 +3,10 @@
 #include "raftcore/analysis/narration/electionwords.h"
 #include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/costwords.h"
+#include "raftcore/analysis/why/outagewords.h"
 #include "raftcore/scenario/monitorobserver.h"
-#include "tests/raftcore/analysis/why/countedoutages.h"
+#include "tests/raftcore/analysis/why/rawaccounts.h"
 #include "tests/raftcore/analysis/why/runs.h"
 #include "tests/support/testclass.h"
 
@@ -35,38 +37,75 @@ struct Recorded {
     trace::ClusterState state;
 };
 
-// Returns the first difference between the index and the independent count.
-QString differenceIn(const trace::TraceStore& store, const raft::index::RunIndex& run)
+using raft::index::Cost, raft::index::Phase;
+
+struct Seen {
+    std::map<raft::index::Wait::Kind, int> phases;
+    std::map<raft::index::LeaderLoss::How, int> losses;
+};
+
+// What is wrong with the accounts of a run that has a stream of 15 writes a second to its nodes in turn.
+QStringList mistakesIn(const Recorded& each, Seen& seen)
 {
-    const std::vector<counted::Gap> gaps = counted::outagesOf(store);
-    const std::vector<counted::Answered> replies = counted::repliesOf(store);
-    const raft::index::Outages& outages = run.timeline().outages();
-    for (std::size_t i = 0; i < std::max(gaps.size(), outages.size()); ++i) {
-        const counted::Gap gap = i < gaps.size() ? gaps[i] : counted::Gap();
-        const Outage outage = i < outages.size() ? outages[i] : Outage();
-        const Time until = outage.until.value_or(run.lastTime());
-        // A write that a fault caught on its way waits from that fault on.
-        const bool beginsAlike = outage.from == gap.from
-            || (outage.from == outage.trigger.at && outage.from > gap.from
-                && outage.from - gap.from <= store.header().electionTimeoutMax);
-        const std::uint64_t previousEnd = i > 0 && i <= outages.size() ? outages[i - 1].ended : 0;
-        const auto failed = std::ranges::count_if(replies, [&](const counted::Answered& each) {
-            return !each.isAccepted && each.at >= outage.from && each.request >= previousEnd
-                && (!outage.until || each.request <= outage.ended);
-        });
-        const std::uint64_t recorded =
-            outage.requests.rejected + outage.requests.timedOut + outage.requests.unknown;
-        if (!beginsAlike || until != gap.until || outage.trigger.at > outage.from
-            || std::cmp_not_equal(failed, recorded))
-            return Text("%1 to %2 with %3 failures, but counted: %4 to %5 with %6")
-                .arg(outage.from.count(), until.count(), recorded, gap.from.count(), gap.until.count(),
-                     failed);
+    const raft::index::Timeline& timeline = each.run.timeline();
+    const rawaccounts::Run raw(each.store);
+    const Time end = each.run.lastTime();
+    QStringList wrong;
+    const auto note = [&wrong](Time at, std::string_view what, const QString& mistake) {
+        if (!mistake.isEmpty())
+            wrong << QStringLiteral("%1 at %2: %3").arg(Text(what)).arg(at.count()).arg(mistake);
+    };
+    note({}, "run", raw.checkNoOutageIsMissed(timeline.outages(), 500ms));
+    Duration inOutages{};
+    for (const Outage& outage : timeline.outages()) {
+        note(outage.from, "outage", raw.checkOutage(outage.from, outage.until));
+        inOutages += outage.until.value_or(end) - outage.from;
+        Time filled = outage.from;
+        for (const Phase& phase : phasesOf(timeline, outage, end)) {
+            const bool follows = std::exchange(filled, phase.until) == phase.from && phase.until > phase.from;
+            note(phase.from, toString(phase.wait.kind), follows ? raw.checkPhase(phase) : "a gap");
+            ++seen.phases[phase.wait.kind];
+        }
+        note(outage.from, "outage", filled == outage.until.value_or(end) ? "" : "its phases do not fill it");
+        for (const raft::index::LeaderLoss& loss : outage.losses) {
+            note(loss.at, toString(loss.how), raw.checkLoss(loss));
+            ++seen.losses[loss.how];
+        }
     }
-    const raft::index::Statistics all = run.statistics();
-    return all.requests + all.extraReplies
-            == all.ok + all.refused + all.unknown + all.unanswered + all.superseded
-        ? QString()
-        : QStringLiteral("the requests do not add up");
+    const raft::index::Costs rows = costsAt(timeline, each.run.size(), end);
+    note({}, "rows", raw.checkSums(rows));
+    for (const Cost& row : rows) {
+        note(row.from, "row", raw.checkRow(row, &row == &rows.back()));
+        inOutages -= row.inOutages;
+        for (const Outage& outage : outagesOf(timeline, row))
+            note(row.from, "row", outage.from >= row.from && outage.from <= row.until ? "" : "the outage of another");
+    }
+    note({}, "rows", inOutages == Duration() ? "" : "the outages do not add up");
+    return wrong;
+}
+
+QString seededOptions(std::uint64_t seed)
+{
+    test::Prng random(seed);
+    const std::array later{" --heal-at 2s", " --disk-slow all=350ms,for=600ms@2s", " --kill leader,for=200ms,every=500ms@2s", "",
+                           " --kill S1,for=1500ms@300ms --kill S2@1790ms --pause-node leader@1800ms",
+                           " --kill followers@2s --transfer S1@1900ms"};
+    return whyruns::generatedOptions(random) + " --append 15/s@1ms" + later.at(seed % later.size());
+}
+
+// The outages, the rows, and what Why says of the whole run.
+QString accountOf(const Recorded& each)
+{
+    const raft::index::Timeline& timeline = each.run.timeline();
+    QStringList lines;
+    for (const Outage& outage : timeline.outages())
+        lines << ui::why::outageSentence(timeline, outage, each.now);
+    for (const Cost& row : costsAt(timeline, each.state.n, each.now))
+        lines << ui::why::costSentence(timeline, row);
+    ui::why::Evidence evidence(each.state, each.now, *each.store, each.run);
+    evidence.prover = ui::why::proverFor(*each.store);
+    evidence.isOfWholeRun = true;
+    return lines.join(u'\n') + u'\n' + QString(ui::why::explain(evidence, {}).answer.toText());
 }
 
 } // namespace
@@ -75,25 +114,65 @@ class OutageRecordTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void anIndependentCountFindsTheSameOutages()
+    void theRawEventsBearOutEachPhaseAndRow()
     {
         QStringList wrong;
-        int stalls = 0, elections = 0, harmless = 0;
-        for (std::uint64_t seed = 1; seed <= (testclass::triesEverySeed() ? 1'000U : 80U); ++seed) {
-            test::Prng random(seed);
-            const std::array later{" --heal-at 2s", " --disk-slow all=350ms,for=600ms@2s",
-                                   " --kill leader,for=200ms,every=500ms@2s", ""};
-            const QString options =
-                whyruns::generatedOptions(random) + " --append 15/s@1ms" + later.at(seed % later.size());
-            const Recorded each(options, 4500ms);
-            if (const QString difference = differenceIn(*each.store, each.run); !difference.isEmpty())
-                wrong << options + ": " + difference;
-            harmless += each.run.timeline().outages().empty() ? 1 : 0;
-            for (const Outage& outage : each.run.timeline().outages())
-                ++(outage.lacksLeader ? elections : stalls);
+        Seen seen;
+        for (std::uint64_t seed = 1; seed <= (testclass::triesEverySeed() ? 1'500U : 120U); ++seed) {
+            const QString options = seededOptions(seed);
+            if (const QStringList mistakes = mistakesIn(Recorded(options, 4500ms), seen); !mistakes.isEmpty())
+                wrong << options + ": " + mistakes.front();
         }
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
-        QVERIFY(stalls >= 5 && elections >= 5 && harmless >= 5);
+        for (const QString& each : std::as_const(wrong))
+            qWarning("%s", qPrintable(each));
+        QCOMPARE(wrong.size(), 0);
+        QCOMPARE(seen.phases.size(), 6U);
+        QCOMPARE(seen.losses.size(), 8U);
+    }
+
+    void theChecksRefuteAPhaseOfAnotherKind()
+    {
+        using enum raft::index::Wait::Kind;
+        const Recorded each("--rules basic --append 30/s --kill S1,for=1s@200ms --kill S2@1190ms --kill leader@1200ms --kill S3@2500ms", 3s);
+        const rawaccounts::Run raw(each.store);
+        std::set<raft::index::Wait::Kind> kinds;
+        for (const Outage& outage : each.run.timeline().outages()) {
+            for (const Phase& phase : phasesOf(each.run.timeline(), outage, each.run.lastTime())) {
+                kinds.insert(phase.wait.kind);
+                for (const auto kind : {NoMajority, Timeout, Election, Transfer, Repair, Commit}) {
+                    Phase other = phase;
+                    other.wait.kind = kind;
+                    if (other.wait.node.isEmpty() && kind >= Transfer)
+                        other.wait.node = NodeId("S5");
+                    if (other.wait.peer.isEmpty() && kind == Repair)
+                        other.wait.peer = NodeId("S1");
+                    QVERIFY2(raw.checkPhase(other).isEmpty() == (kind == phase.wait.kind),
+                             qPrintable(QString(Text("%1 as %2").arg(toString(phase.wait.kind), toString(kind)))));
+                }
+            }
+        }
+        QCOMPARE(kinds.size(), 5U);
+    }
+
+    // One ledger that is asked back and forth tells what the run told when it had come only so far.
+    void aRewoundAccountKnowsNothingLater()
+    {
+        for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+            const Recorded whole(seededOptions(seed), 4s);
+            raft::index::CostLedger ledger;
+            for (const Time at : {3100ms, 1250ms, 2050ms}) {
+                const Recorded part(seededOptions(seed), at);
+                raft::index::Costs then = costsAt(part.run.timeline(), part.state.n, at);
+                raft::index::Costs rewound = ledger.costsAt(whole.run.timeline(), part.state.n, at);
+                QCOMPARE(rewound.size(), then.size());
+                for (std::size_t i = 0; i < then.size(); ++i) {
+                    // A stall is known to be an outage only once it has lasted for an election timeout.
+                    QVERIFY(std::chrono::abs(rewound[i].inOutages - then[i].inOutages) <= 300ms);
+                    std::tie(rewound[i].inOutages, rewound[i].outages, rewound[i].firstOutage) = std::tie(then[i].inOutages, then[i].outages, then[i].firstOutage);
+                    QVERIFY2(rewound[i] == then[i], qPrintable(seededOptions(seed)));
+                }
+            }
+        }
     }
 
     // Without the rule, the new leader first commits again what its predecessor has committed.
@@ -104,7 +183,8 @@ private Q_SLOTS:
             "--rule commitOwnTermOnly=off@100ms --slow-node S5=100ms@1008ms --time-out S3@1121ms "
             "--append 15/s@1ms",
             2s);
-        QCOMPARE(differenceIn(*each.store, each.run), "");
+        Seen seen;
+        QCOMPARE(mistakesIn(each, seen), QStringList());
     }
 
     void aRepairDoesNotRestartALongWait()
@@ -117,43 +197,81 @@ private Q_SLOTS:
         QCOMPARE(each.run.timeline().outages().back().from.count(), 1'500'000);
     }
 
-    void eachFaultGetsItsSentence_data()
+    void aRunIsToldByWhatTookItsTime_data()
     {
         QTest::addColumn<QString>("options");
-        QTest::addColumn<QString>("sentence");
-        const auto row = [](const char* options, const char* sentence) {
-            QTest::newRow(options) << QString(options) << QString(sentence);
+        QTest::addColumn<QString>("told"); // a pattern for accountOf()
+        QTest::addColumn<QString>("notTold");
+        const auto row = [](const QString& options, const char* told, const char* notTold = "^$") {
+            QTest::newRow(qPrintable(options)) << options << QString(told) << QString(notTold);
         };
-        row("--kill leader@1s",
-            "^No commits for \\d+ ms after the crash of S4: \\d+ ms until S. timed out, .*and then S. won.$");
-        row("--append 30/s --disk-slow all=3500ms,for=3500ms@1s",
-            "^No commits for 3.5\\d* s after the disk delay on S1–S5: the leader stayed.* \\d+ requests "
-            "timed out");
-        row("--kill all,for=2s@1s", ": 2 s until the restart of S1.*, \\d+ ms until S. timed out, ");
-        row("--rules basic --isolate S1@1s --kill S2@2s --kill S3,for=1s@3s",
-            "^No commits for 1 s after the crash of S3: no leader had enough working voters.$");
-        row("--append 30/s --isolate leader@1s", "timed out.* Since then, \\d+ requests have failed.$");
-        row("--transfer S1@1s", "^No commits for \\d+ ms after the leadership transfer: S1 won after");
-        row("--rules basic --isolate S1,for=2s@1s",
-            "^No commits for \\d+ ms after the end of the isolation of S1");
-        row("--append 20/s,node=leader --kill S1@1s",
-            "^No outage after the crash of S1: S4 still has 4 of 5 voters, and needs 3.$");
-        row("--append 20/s,node=S1 --isolate S1@1s",
-            "^No outage after the isolation of S1: .* requests have failed or are stuck.$");
-        row("--append 20/s --disk-slow leader=400ms@1s", "waits only for the fastest 3 of 5 voters.$");
-        row("--append 20/s,node=leader --link-delay 40ms@1s",
-            "^No outage after the delay, but writes got slower: 8\\d ms instead of [23]\\d ms.$");
+        const QString three = "--nodes 3 --delay 0ms --jitter 0ms --disk-latency 0ms ";
+        row(three + "--tune election=1s-2s@0.1s,node=S2 --kill leader@1s",
+            R"(: 8\d\d ms while S2 denied its pre-vote, until S1 won; 2\d\d ms until S1 timed out.*with an election timeout of 150 ms to 300 ms, the longest)");
+        row(three + "--link-delay 100ms@1s", R"(so far after the delay: .* S3 stepped down, .* more elections?, and stepped down)");
+        row(three + "--kill leader,for=100ms@1s", "after the crash of S3: 149 ms until S2 timed out\\.", "restart");
+        row(three + "--rules basic --append 30/s --delay 1ms --cut S3->S1,for=500ms@1s", "2 terms lost for an outdated log.* The higher term of S1 deposed S3");
+        row(three + "--members-single S1,S2@1s", "The change removed the leader S3.*A leadership transfer before it");
+        row(three + "--disk-full leader,for=2s@1s", "is full: no outage.*first write would have stopped this leader", "No commits");
+        row(three + "--disk-full leader@1s --write x@2s", "No commits for .* after the crash of S3.*is full: an outage of");
+        row(three + "--rules basic --isolate S1,for=1s@1s --pause-node S2,for=500ms@1s", "500 ms without a majority, until the end of the pause of S2", "2\\.000 s");
+        row(three + "--append 30/s --cut S3->S1@4s", "no outage, 20 hanging requests.*The requests at S1 get no reply");
+        row(three + "--append 10/s --disk-slow all=100ms@1s", "the disk delay on S1, S2, and S3 affect.*The disk of every node takes 100 ms per write", "disk of S3");
+        row(three + "--rules basic --append 30/s --loss 40%,for=2s@1s", "How does the packet loss affect the cluster\\?\n40% packet loss on all links: no outage");
+        row("--election 2s-3s --append 50/s --kill S2@1s --transfer S2@2s", R"(No commits for (2\.9\d|3) s after the leadership transfer: .* for the transfer to S2)");
+        row("--rules basic --isolate S1,for=2s@1s", "S1 raised its term while it was cut off, came back, and deposed S4");
+        row("--rules basic --append 60/s --kill S1,for=2s@200ms --kill S2@2190ms --kill leader@2200ms", "the longest part was .* to repair the log of S1.*Checked in the Lab: with “Fast");
+        row("--loss 30%@1s --loss 60%@2s --append 20/s", "30% packet loss on all links: .*\n60% packet loss on all links: ", "the end of");
+        row("--append 30/s --disk-slow all=2s,for=2s@1s", R"(: 2(\.\d+)? s waiting for the disks of S1–S5)");
+        row("--kill all,for=2s@1s", "2 s without a majority, until the restart of S1.*Every node is down: an outage");
+        row("--data-center europe=S3+S4 --data-center rest=S1+S2+S5 --kill europe@1s", "after the crash of europe: .*\neurope is down: an outage of");
+        row("--nodes 3 --append 30/s --cut S3->S1,for=200ms,every=500ms,times=4@1s --cut S1->S3,for=200ms,every=500ms,times=4@1s", "\nS. ↔ S. cut, 4 times: no outage");
+        row("--rules basic --cut followers->leader@1s", "while the heartbeats of S4 held back an election");
     }
 
-    void eachFaultGetsItsSentence()
+    void aRunIsToldByWhatTookItsTime()
     {
         QFETCH(const QString, options);
-        QFETCH(const QString, sentence);
-        const Recorded each(options, 6s);
+        QFETCH(const QString, told);
+        QFETCH(const QString, notTold);
+        const QString account = accountOf(Recorded(options, 6s));
+        QVERIFY2(account.contains(QRegularExpression(told, QRegularExpression::DotMatchesEverythingOption)) && !account.contains(QRegularExpression(notTold)), qPrintable(account));
+    }
+
+    void aFaultCostsTheRequestsThatItCatchesAndNoOlderOnes()
+    {
+        const Recorded each("--write old@500ms,node=S1 --isolate S1@490ms --write caught@990ms,node=leader --kill leader@1s", 20s);
+        const raft::index::Costs rows = costsAt(each.run.timeline(), each.state.n, each.now);
+        QCOMPARE(rows.size(), 3U);
+        QCOMPARE(rows[1].failed, 1U);
+        QCOMPARE(rows[2].failed, 1U);
+        QCOMPARE(rows[2].alsoActive, std::vector<std::size_t>{1});
+        const raft::index::AffectedRequests requests = requestsByOutage(each.run.timeline()).at(0);
+        QCOMPARE(requests.rejected + requests.timedOut + requests.unknown, 1U);
+    }
+
+    void aMildFaultIsToldWithItsReason_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("words");
+        const auto row = [](const char* options, const char* words) { QTest::newRow(options) << QString(options) << QString(words); };
+        row("--append 20/s,node=leader --kill S1@1s", R"(^S1 is down: no outage and a median write of \d+ ms. S4 still has 4 of 5 voters, and needs 3.$)");
+        row("--append 20/s --disk-slow leader=400ms@1s", "waits only for the fastest 3 of 5 voters.$");
+        row("--append 20/s,node=leader --link-delay 40ms@1s", R"(a median write of 8\d ms instead of [23]\d ms)");
+        row("--disk-full leader@1s", "S4 still runs, but its next write will stop it. No write has tested it");
+    }
+
+    void aMildFaultIsToldWithItsReason()
+    {
+        QFETCH(const QString, options);
+        QFETCH(const QString, words);
+        const Recorded each(options, 3s);
         const auto aftermath = ui::why::aftermathAt(each.run, each.state, each.now);
-        QVERIFY(aftermath);
-        const QString told = ui::why::aftermathWords(*aftermath, each.run, each.state, each.now).sentence;
-        QVERIFY2(told.contains(QRegularExpression(sentence)), qPrintable(told));
+        QVERIFY(aftermath && aftermath->outage == nullptr);
+        const Cost row = costsAt(each.run.timeline(), each.state.n, each.now).at(aftermath->action);
+        const ui::why::AftermathWords told = ui::why::wordsOfRow(each.run.timeline(), row, each.state, each.now);
+        const QString all = ui::text::twoSentences(told.sentence, told.details);
+        QVERIFY2(all.contains(QRegularExpression(words)), qPrintable(all));
     }
 
     void splitVotesAreCountedAndNamed()
@@ -202,12 +320,12 @@ private Q_SLOTS:
         row("--nodes 3 --pause-node leader,for=700ms,every=1s@200ms", 0, "",
             "longer than the election timeout", "lasting past");
         row("--nodes 3 --link-delay 200ms@1s --write x@1.06s,node=S3", 1050, "",
-            "S3 stops leading at 1.259 s", "can commit");
+            "an outage may still follow", "1.259");
         row("--nodes 4 --seed 729 --kill leader@1s --link-delay 200ms@1.3s --partition "
             "S3,S2|others,for=1s@1.7s",
             2036, "", "without the delay", "crash");
         row("--seed 719 --isolate leader@1.1s --loss 20%,for=1s@1.5s --append 5/s", 2126, "",
-            "no outage since 1.500 s", "Requests");
+            "20% packet loss on all links: no outage", "Requests");
         row("--seed 701 --rules basic --partition S2,S5|others,for=700ms@1.1s --partition S4,S3|others@2.5s "
             "--append 5/s",
             3508, "S1", "without the partition at 1.100 s", "the partition,");
@@ -250,6 +368,9 @@ private Q_SLOTS:
                 .toText();
         QVERIFY2(answer.contains("Nothing was committed for") && answer.contains("the disk delay on S1–S5"),
                  qPrintable(answer));
+        trace::History history(each.store);
+        const QString earlier = ui::why::answerTo(ui::why::aboutSpan({1500ms, 2s}), {history.stateAt(500ms), 500ms, *each.store, each.run}).verdict;
+        QCOMPARE(earlier, "This period comes after the playhead.");
     }
 };
 

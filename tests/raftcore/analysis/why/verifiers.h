@@ -5,7 +5,8 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/history.h"
 
-// One verifier for each kind of claim. None of them reads a sentence, or asks the index. Only the count of outages asks the judge.
+// One verifier for each kind of claim. None of them reads a sentence. Only the measure of outages comes from the index, and
+// rawaccounts.h checks that.
 namespace whyclaims {
 
 using namespace raft;

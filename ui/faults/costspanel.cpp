@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: MIT
+#include "ui/faults/costspanel.h"
+
+#include "raftcore/analysis/index/runindex.h"
+#include "ui/session/outagetravel.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+#include "ui/theme/thememanager.h"
+
+#include <QContextMenuEvent>
+#include <QHeaderView>
+#include <QMenu>
+#include <QPainter>
+#include <QScrollBar>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace ui {
+
+using raft::index::Cost;
+using why::CostLine;
+
+namespace {
+
+constexpr int cellPadding = 5;
+
+QString asToolTip(const QString& words)
+{
+    return Qt::convertFromPlainText(words, Qt::WhiteSpaceNormal);
+}
+
+// A name wraps, and the other faults stand below it in small print.
+class NameDelegate : public QStyledItemDelegate {
+public:
+    static constexpr int othersRole = Qt::UserRole;
+
+    NameDelegate(const ThemeManager& themes, QTableView* table)
+        : QStyledItemDelegate(table)
+        , m_themes(themes)
+        , m_table(table)
+    { }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        QStyleOptionViewItem ground = option;
+        initStyleOption(&ground, index);
+        ground.text.clear();
+        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &ground, painter, m_table);
+        const Theme& theme = m_themes.theme();
+        QRect area = option.rect.adjusted(cellPadding, cellPadding, 0, -cellPadding);
+        painter->setFont(ground.font);
+        painter->setPen(theme.color(ColorRole::Text));
+        painter->drawText(area, Qt::TextWordWrap, index.data().toString());
+        painter->setFont(theme.font(FontRole::Caption));
+        painter->setPen(theme.color(ColorRole::TextMuted));
+        painter->drawText(area, Qt::AlignBottom,
+                          painter->fontMetrics().elidedText(index.data(othersRole).toString(), Qt::ElideRight,
+                                                            area.width()));
+    }
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
+                                 const QModelIndex& index) const override
+    {
+        const int width = m_table->columnWidth(index.column()) - cellPadding;
+        const QFontMetrics name(index.data(Qt::FontRole).value<QFont>()),
+            others(m_themes.theme().font(FontRole::Caption));
+        return {width,
+                name.boundingRect(QRect(0, 0, width, 0), Qt::TextWordWrap, index.data().toString()).height()
+                    + (index.data(othersRole).toString().isEmpty() ? 0 : others.height()) + 2 * cellPadding};
+    }
+
+private:
+    const ThemeManager& m_themes;
+    const QTableView* m_table;
+};
+
+// Figures stand in the line of the name's first words.
+class FigureDelegate : public QStyledItemDelegate {
+public:
+    explicit FigureDelegate(QTableView* table) : QStyledItemDelegate(table), m_table(table) { }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        QStyleOptionViewItem ground = option;
+        initStyleOption(&ground, index);
+        ground.text.clear();
+        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &ground, painter, m_table);
+        painter->setFont(ground.font);
+        painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
+        painter->drawText(option.rect.adjusted(0, cellPadding, -cellPadding, 0),
+                          Qt::AlignRight | Qt::AlignTop, index.data().toString());
+    }
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
+                                 const QModelIndex& /*index*/) const override
+    {
+        return {};
+    }
+
+private:
+    const QTableView* m_table;
+};
+
+} // namespace
+
+CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
+    : QTableWidget(0, CostLine::columns, parent)
+    , m_session(session)
+    , m_themes(themes)
+{
+    setKind(this, "bare");
+    setEditTriggers(NoEditTriggers);
+    setSelectionMode(SingleSelection);
+    setSelectionBehavior(SelectRows);
+    setTabKeyNavigation(false);
+    setShowGrid(false);
+    setVerticalScrollMode(ScrollPerPixel);
+    setHorizontalScrollMode(ScrollPerPixel);
+    setItemDelegate(new FigureDelegate(this));
+    setItemDelegateForColumn(CostLine::Name, new NameDelegate(themes, this));
+    verticalHeader()->hide();
+    verticalHeader()->setMinimumSectionSize(1);
+    horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setSectionsClickable(false);
+    horizontalHeader()->setHighlightSections(false);
+    horizontalHeader()->setMinimumSectionSize(1);
+    horizontalHeader()->setStyleSheet(
+        QStringLiteral("QHeaderView::section { padding: 2px %1px; }").arg(cellPadding));
+    connect(&session, &Session::opened, this, &CostsPanel::forgetRun);
+    connect(&session, &Session::refreshed, this, &CostsPanel::dropChoiceAfterCommand);
+    connect(&session, &Session::refreshed, this, &CostsPanel::refresh);
+    connect(&session.timeMarks(), &TimeMarks::changed, this, &CostsPanel::showChoice);
+    connect(&themes, &ThemeManager::changed, this, &CostsPanel::refill);
+    connect(this, &QTableWidget::itemSelectionChanged, this,
+            [this] { choose(selectedItems().isEmpty() ? -1 : selectedItems().front()->row()); });
+    refill();
+}
+
+void CostsPanel::forgetRun()
+{
+    m_ledger = {};
+    refill();
+}
+
+void CostsPanel::refill()
+{
+    const Theme& theme = m_themes.theme();
+    const QSignalBlocker silent(this);
+    setAccessibleName(tr("Costs"));
+    setAccessibleDescription(
+        tr("One row for each thing that you did. Select a row to see where its time went."));
+    const std::array tips{tr("Select a row to see where its time went."),
+                          tr("How long the fault was active"),
+                          tr("The time without commits, in the outages that began before your next action"),
+                          tr("Requests that were rejected, or whose outcome is unknown"),
+                          tr("Requests that are overdue and have no reply yet"),
+                          tr("The median time of an accepted write while the fault was active")};
+    const CostLine titles = why::titlesOfCosts();
+    for (std::size_t column = 0; column < tips.size(); ++column) {
+        // The longest title takes two lines, which leaves its width to the names.
+        auto* title = new QTableWidgetItem(
+            QString(titles.cells.at(column)).replace(u' ', column == CostLine::Name ? u' ' : u'\n'));
+        title->setToolTip(tips.at(column));
+        title->setFont(theme.font(FontRole::Caption));
+        title->setTextAlignment(Qt::AlignBottom
+                                | (column == CostLine::Name ? Qt::AlignLeft : Qt::AlignRight));
+        setHorizontalHeaderItem(static_cast<int>(column), title);
+    }
+    m_costs.clear();
+    setRowCount(0);
+    refresh();
+}
+
+void CostsPanel::fill(int row, const CostLine& line, bool isStrong)
+{
+    const Theme& theme = m_themes.theme();
+    const QTableWidgetItem* name = item(row, CostLine::Name);
+    const bool keepsHeight = name != nullptr && name->text() == QString(line.cells[CostLine::Name])
+        && name->data(NameDelegate::othersRole) == QString(line.others)
+        && name->font() == theme.font(isStrong ? FontRole::SmallStrong : FontRole::Small);
+    for (std::size_t i = 0; i < line.cells.size(); ++i) {
+        const auto column = static_cast<int>(i);
+        if (item(row, column) == nullptr)
+            setItem(row, column, new QTableWidgetItem);
+        QTableWidgetItem& cell = *item(row, column);
+        cell.setText(line.cells.at(i));
+        cell.setFont(theme.font(isStrong ? FontRole::SmallStrong : FontRole::Small));
+        cell.setForeground(theme.color(line.isHarm.at(i) ? ColorRole::Fault : ColorRole::Text));
+    }
+    QTableWidgetItem& first = *item(row, CostLine::Name);
+    first.setData(NameDelegate::othersRole, QString(line.others));
+    first.setData(Qt::AccessibleDescriptionRole, QString(line.others));
+    first.setToolTip(line.others.isEmpty() ? QString() : asToolTip(line.others));
+    if (!keepsHeight)
+        resizeRowToContents(row);
+}
+
+void CostsPanel::refresh()
+{
+    if (!isVisible() || !m_session.isOpen())
+        return;
+    const QSignalBlocker silent(this);
+    const raft::index::Timeline& timeline = m_session.index().timeline();
+    if (!m_session.index().knowsOutages()) {
+        setRowCount(1);
+        fill(0, {{Text(tr("The faults of this run are unknown.").toStdString())}}, false);
+        return fitColumns();
+    }
+    const bool isAtEnd = verticalScrollBar()->value() == verticalScrollBar()->maximum();
+    const raft::index::Costs before =
+        std::exchange(m_costs, m_ledger.costsAt(timeline, m_session.state().n, m_session.playhead()));
+    const Cost* top = m_costs.size() > 2 ? highestOf(m_costs) : nullptr;
+    const std::optional<std::size_t> former =
+        std::exchange(m_highest, top != nullptr ? std::optional(top->action) : std::nullopt);
+    setRowCount(static_cast<int>(m_costs.size()) + 1);
+    for (const Cost& cost : m_costs) {
+        const std::size_t row = cost.action;
+        if (row >= before.size() || before[row] != cost || (row == former) != (row == m_highest))
+            fill(static_cast<int>(row), why::lineOf(timeline, cost), row == m_highest);
+    }
+    fill(rowCount() - 1, why::totalOf(m_costs), true);
+    const bool hasHanging = std::ranges::any_of(m_costs, [](const Cost& cost) { return cost.hanging > 0; });
+    // It stays once it is needed, so that the names do not jump with each late reply.
+    setColumnHidden(CostLine::Hanging, !hasHanging && (before.empty() || isColumnHidden(CostLine::Hanging)));
+    fitColumns();
+    showChoice();
+    if (isAtEnd && m_costs.size() > before.size())
+        scrollToBottom();
+}
+
+// The columns are as wide as their widest usual figure, so that they stand still while the figures change.
+void CostsPanel::fitColumns()
+{
+    const Theme& theme = m_themes.theme();
+    const QFontMetrics figures(theme.font(FontRole::SmallStrong)), titles(theme.font(FontRole::Caption));
+    const QString time = text::duration(std::chrono::milliseconds(888));
+    const std::array widest{
+        QString(), time + QStringLiteral(" …"), time, QStringLiteral("8,888"), QStringLiteral("888"), time};
+    int rest = viewport()->width();
+    for (int column = CostLine::Lasted; column < columnCount(); ++column) {
+        const int width =
+            std::max(figures.horizontalAdvance(widest.at(static_cast<std::size_t>(column))) + cellPadding,
+                     titles.size(0, horizontalHeaderItem(column)->text()).width() + 2 * cellPadding + 1);
+        setColumnWidth(column, width);
+        rest -= isColumnHidden(column) ? 0 : width;
+    }
+    if (const int name = std::max(rest, static_cast<int>(theme.scaled(80)));
+        name != columnWidth(CostLine::Name)) {
+        setColumnWidth(CostLine::Name, name);
+        resizeRowsToContents();
+    }
+}
+
+// The playhead stays, because moving it back would take the later rows away.
+void CostsPanel::choose(int row)
+{
+    if (row < 0 || std::cmp_greater_equal(row, m_costs.size()))
+        return m_session.timeMarks().choose({});
+    const Cost cost = m_costs[static_cast<std::size_t>(row)];
+    m_chosenAfter = m_session.trace()->size();
+    m_session.timeMarks().choose(TimeMarks::Stretch(cost.from, cost.until), cost.action);
+}
+
+void CostsPanel::showChoice()
+{
+    const QSignalBlocker silent(this);
+    const std::optional<std::size_t> row = m_session.timeMarks().row();
+    if (!row || *row >= m_costs.size()) {
+        if (!selectedItems().isEmpty() && selectedItems().front()->row() != rowCount() - 1)
+            clearSelection();
+    } else if (!selectionModel()->isRowSelected(static_cast<int>(*row))) {
+        selectRow(static_cast<int>(*row));
+    }
+}
+
+// The sentence under the picture tells a chosen row, and the user's next command needs that place.
+void CostsPanel::dropChoiceAfterCommand()
+{
+    if (!m_session.timeMarks().row())
+        return;
+    const raft::index::EventSet commands(m_session.index().events(),
+                                         &raft::index::EventClass::is<raft::trace::CommandGiven>);
+    if (commands.before(m_session.index().size() + 1) > m_chosenAfter)
+        m_session.timeMarks().choose({});
+}
+
+void CostsPanel::askWhy(const Cost& cost)
+{
+    const raft::index::Timeline& timeline = m_session.index().timeline();
+    if (const std::vector<std::size_t>& spans = timeline.actions().all()[cost.action].spans; !spans.empty()) {
+        const raft::index::FaultSpan& first = timeline.faults()[spans.front()];
+        Q_EMIT whyOfFaultWanted(cost.rounds > 0 && first.repeat ? first.repeat->id : first.id);
+    } else {
+        Q_EMIT whyOfPeriodWanted(cost.from, cost.until);
+    }
+}
+
+void CostsPanel::contextMenuEvent(QContextMenuEvent* event)
+{
+    const int row = event->reason() == QContextMenuEvent::Mouse ? rowAt(event->pos().y()) : currentRow();
+    if (row < 0 || std::cmp_greater_equal(row, m_costs.size()))
+        return;
+    const Cost cost = m_costs[static_cast<std::size_t>(row)];
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    connect(&m_session, &Session::opened, menu, &QMenu::close);
+    menu->addAction(tr("Ask why"), this, [this, cost] { askWhy(cost); });
+    if (const raft::index::Outage* longest =
+            longestOutageOf(m_session.index().timeline(), cost, m_session.playhead())) {
+        menu->addAction(tr("Replay outage"), this,
+                        [this, outage = *longest] { replayOutage(m_session, outage); });
+        menu->addAction(tr("Was that luck?"), this,
+                        [this, outage = *longest] { Q_EMIT repetitionsWanted(outage); });
+    }
+    menu->popup(event->globalPos());
+}
+
+void CostsPanel::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape && !selectedItems().isEmpty())
+        clearSelection();
+    else if (event->text().isEmpty()) // Letters are the window's commands, and no search.
+        QTableWidget::keyPressEvent(event);
+    else
+        event->ignore();
+}
+
+void CostsPanel::showEvent(QShowEvent* event)
+{
+    QTableWidget::showEvent(event);
+    refresh();
+}
+
+void CostsPanel::resizeEvent(QResizeEvent* event)
+{
+    QTableWidget::resizeEvent(event);
+    fitColumns();
+}
+
+void CostsPanel::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        refill();
+    QTableWidget::changeEvent(event);
+}
+
+} // namespace ui
+
+#include "moc_costspanel.cpp" // NOLINT(bugprone-suspicious-include)
