@@ -3685,6 +3685,10 @@
         <source>Task</source>
         <translation>Aufgabe</translation>
     </message>
+    <message>
+        <source>Costs</source>
+        <translation>Kosten</translation>
+    </message>
 </context>
 <context>
     <name>app::Presenter</name>
@@ -9927,10 +9931,6 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
 Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
     </message>
     <message>
-        <source>Requests that failed without an outage: %1 of %2</source>
-        <translation>Ohne Ausfall gescheiterte Anfragen: %1 von %2</translation>
-    </message>
-    <message>
         <source>For a recording, it repeats the incident behind an outage with other random numbers, and tells how long such an outage takes and who wins. The same arguments give the same results.
 There are also four examples.</source>
         <translation>Für eine Aufzeichnung wiederholt der Befehl den Vorfall hinter einem Ausfall mit anderen Zufallszahlen und sagt, wie lange ein solcher Ausfall dauert und wer gewinnt. Dieselben Argumente ergeben dieselben Ergebnisse.
@@ -10516,6 +10516,17 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
     <message>
         <source>to an unknown time</source>
         <translation>bis zu einem unbekannten Zeitpunkt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>%Ln weitere Aktion</numerusform>
+            <numerusform>%Ln weitere Aktionen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Costs</source>
+        <translation>Kosten</translation>
     </message>
 </context>
 <context>
@@ -13237,10 +13248,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Wer gewinnt: %1.</translation>
     </message>
     <message>
-        <source>%1 could win, but never did.</source>
-        <translation>Für %1 wäre ein Sieg möglich, kam aber nie vor.</translation>
-    </message>
-    <message>
         <source>Who never wins: %1</source>
         <translation>Wer nie gewinnt: %1</translation>
     </message>
@@ -13376,6 +13383,48 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>no outage</source>
         <translation>kein Ausfall</translation>
+    </message>
+    <message>
+        <source>Yours lasted until you healed it after %1.</source>
+        <translation>Ihr Ausfall dauerte, bis Sie ihn nach %1 behoben haben.</translation>
+    </message>
+    <message>
+        <source>Yours lasted until the fault ended after %1.</source>
+        <translation>Ihr Ausfall dauerte, bis die Störung nach %1 endete.</translation>
+    </message>
+    <message>
+        <source>That was not luck.</source>
+        <translation>Das war kein Zufall.</translation>
+    </message>
+    <message>
+        <source>%1 do not last that long.</source>
+        <comment>a share</comment>
+        <translation>%1 dauern nicht so lange.</translation>
+    </message>
+    <message>
+        <source>The election after that took %1.</source>
+        <translation>Die Wahl danach dauerte %1.</translation>
+    </message>
+    <message>
+        <source>The election after that took %1, and typically takes %2.</source>
+        <translation>Die Wahl danach dauerte %1, typisch sind %2.</translation>
+    </message>
+    <message>
+        <source>This overrides what you set for %1.</source>
+        <comment>nodes</comment>
+        <translation>Das ersetzt Ihre Einstellung für %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 won none of the %Ln repetitions.</source>
+        <translation>
+            <numerusform>In %Ln Wiederholung gab es keinen Sieg für %1.</numerusform>
+            <numerusform>In %Ln Wiederholungen gab es keinen Sieg für %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>as recorded</source>
+        <comment>a value</comment>
+        <translation>wie aufgezeichnet</translation>
     </message>
 </context>
 <context>
@@ -15277,14 +15326,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>Time in outages</source>
         <translation>Ausfallzeit</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, and %n more</source>
-        <comment>faults</comment>
-        <translation>
-            <numerusform>%1, und %n weitere</numerusform>
-            <numerusform>%1, und %n weitere</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No charts are selected. Click the button at the top left to add some.</source>
         <translation>Kein Diagramm ausgewählt. Mit der Schaltfläche oben links fügen Sie welche hinzu.</translation>
@@ -15910,6 +15951,11 @@ hat Index %1 und Term %2</translation>
         <comment>3 of 5</comment>
         <translation>%1 stimmfähig</translation>
     </message>
+    <message>
+        <source>%1 hang</source>
+        <comment>two or more requests</comment>
+        <translation>%1 hängen</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16260,6 +16306,57 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Matching actions</source>
         <translation>Passende Aktionen</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CostsPanel</name>
+    <message>
+        <source>Costs</source>
+        <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>One row for each thing that you did. Select a row to see where its time went.</source>
+        <translation>Eine Zeile für jede Aktion. Eine ausgewählte Zeile zeigt, wo ihre Zeit geblieben ist.</translation>
+    </message>
+    <message>
+        <source>Select a row to see where its time went.</source>
+        <translation>Eine ausgewählte Zeile zeigt, wo ihre Zeit geblieben ist.</translation>
+    </message>
+    <message>
+        <source>How long the fault was active</source>
+        <translation>Wie lange die Störung aktiv war</translation>
+    </message>
+    <message>
+        <source>The time without commits, in the outages that began before your next action</source>
+        <translation>Die Zeit ohne Commits in den Ausfällen, die vor der nächsten Aktion begannen</translation>
+    </message>
+    <message>
+        <source>Requests that were rejected, or whose outcome is unknown</source>
+        <translation>Anfragen, die abgelehnt wurden oder deren Ausgang unbekannt ist</translation>
+    </message>
+    <message>
+        <source>Requests that are overdue and have no reply yet</source>
+        <translation>Überfällige Anfragen, die noch keine Antwort haben</translation>
+    </message>
+    <message>
+        <source>The median time of an accepted write while the fault was active</source>
+        <translation>Der Median der angenommenen Schreibanfragen, solange die Störung aktiv war</translation>
+    </message>
+    <message>
+        <source>The faults of this run are unknown.</source>
+        <translation>Die Störungen dieses Laufs sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Ask why</source>
+        <translation>Nach dem Warum fragen</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>Ausfall abspielen</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>War das Zufall?</translation>
     </message>
 </context>
 <context>
@@ -20222,6 +20319,36 @@ hat Index %1 und Term %2</translation>
         <comment>the delay between two data centers</comment>
         <translation>%1, teils getrennt</translation>
     </message>
+    <message>
+        <source>%1 are down</source>
+        <comment>two or more nodes</comment>
+        <translation>%1 sind ausgefallen</translation>
+    </message>
+    <message>
+        <source>no fault</source>
+        <comment>the time before the first one</comment>
+        <translation>keine Störung</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <comment>… is down</comment>
+        <translation>jeder Knoten</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <comment>the disk of …</comment>
+        <translation>jedem Knoten</translation>
+    </message>
+    <message>
+        <source>the leader</source>
+        <comment>… is down</comment>
+        <translation>der Leader</translation>
+    </message>
+    <message>
+        <source>the leader</source>
+        <comment>the disk of …</comment>
+        <translation>dem Leader</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -20926,6 +21053,17 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>All nodes are in one group, so the partition ends.</source>
         <translation>Alle Knoten sind in einer Gruppe, also endet die Partition.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PhaseBar</name>
+    <message>
+        <source>Phases of the outage</source>
+        <translation>Phasen des Ausfalls</translation>
+    </message>
+    <message>
+        <source>Click to go there.</source>
+        <translation>Ein Klick führt dorthin.</translation>
     </message>
 </context>
 <context>
@@ -27121,10 +27259,6 @@ ab %2</translation>
         <translation>Mit %1</translation>
     </message>
     <message>
-        <source>This fault is not active at the playhead.</source>
-        <translation>Diese Störung ist zum angezeigten Zeitpunkt nicht aktiv.</translation>
-    </message>
-    <message>
         <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
         <translation>Warum weiß %1 nicht, dass Index %2 committet ist?</translation>
     </message>
@@ -29987,44 +30121,8 @@ ab %2</translation>
         <translation>Der Leader zählt die Antwort auf eine Anfrage aus einem früheren Term. Verwerfen Sie eine Antwort, wenn der Term ihrer Anfrage nicht mehr currentTerm ist.</translation>
     </message>
     <message>
-        <source>%1 sends lost entries again, and needs only a majority</source>
-        <translation>%1 sendet verlorene Einträge erneut und braucht nur eine Mehrheit</translation>
-    </message>
-    <message>
-        <source>%1 waits only for the fastest %2 of %3 voters</source>
-        <translation>%1 wartet nur auf die schnellsten %2 von %3 Votern</translation>
-    </message>
-    <message>
-        <source>%1 still has %2 of %3 voters, and needs %4</source>
-        <translation>%1 hat noch %2 von %3 Votern und braucht %4</translation>
-    </message>
-    <message>
-        <source>No outage after %1, but writes got slower: %2 instead of %3.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>Kein Ausfall durch %1, aber Schreibzugriffe dauern länger: %2 statt %3.</translation>
-    </message>
-    <message>
-        <source>No outage after %1: %2.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>Kein Ausfall durch %1: %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests have failed or are stuck.</source>
-        <translation>
-            <numerusform>%Ln Anfrage ist gescheitert oder hängt.</numerusform>
-            <numerusform>%Ln Anfragen sind gescheitert oder hängen.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No write has tested it. A stream of writes would show whether commits got slower.</source>
         <translation>Es gab keinen Schreibzugriff. Laufende Schreibzugriffe würden zeigen, ob Commits länger dauern.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
-        <translation>
-            <numerusform>Währenddessen wurde %Ln Schreibzugriff angenommen, nach %1.</numerusform>
-            <numerusform>Währenddessen wurden %Ln Schreibzugriffe angenommen, im Median nach %1.</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -30036,52 +30134,12 @@ ab %2</translation>
         <translation>Der Lauf verzeichnet in diesem Zeitraum keine Wahl, keinen Commit, keine neue Störung und keinen Verlust.</translation>
     </message>
     <message>
-        <source>Nothing was committed for %1, from %2 to %3.</source>
-        <translation>%1 lang wurde nichts committet, von %2 bis %3.</translation>
-    </message>
-    <message>
-        <source>Nothing has been committed since %1.</source>
-        <translation>Seit dem Zeitpunkt %1 wurde nichts committet.</translation>
-    </message>
-    <message>
-        <source>Later in this run, nothing is committed for %1, from %2 on.</source>
-        <translation>Später in diesem Lauf wird ab %2 für %1 nichts committet.</translation>
-    </message>
-    <message>
-        <source>%1 stops leading at %2.</source>
-        <translation>%1 ist ab %2 nicht mehr Leader.</translation>
-    </message>
-    <message>
-        <source>There has been no outage since %1.</source>
-        <translation>Seit dem Zeitpunkt %1 gab es keinen Ausfall.</translation>
-    </message>
-    <message>
         <source>The outage followed %1 at %2.</source>
         <translation>Der Ausfall folgte auf %1 bei %2.</translation>
     </message>
     <message>
         <source>The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than the election timeout of at most %3.</source>
         <translation>Der Lauf hatte %1 Leader. Die Störung wiederholt sich, und jede Runde dauert %2, länger als der Wahl-Timeout von höchstens %3.</translation>
-    </message>
-    <message>
-        <source>%1 timed out at %2, and %3 won term %4 at %5.</source>
-        <translation>Der Timer von %1 lief bei %2 ab, und %3 gewann Term %4 bei %5.</translation>
-    </message>
-    <message>
-        <source>%1 won term %2 after %3.</source>
-        <translation>%1 gewann Term %2 nach %3.</translation>
-    </message>
-    <message>
-        <source>Requests that met the outage and failed: %1.</source>
-        <translation>Anfragen, die in den Ausfall gerieten und scheiterten: %1.</translation>
-    </message>
-    <message>
-        <source>Requests that were sent since %2 and failed: %1.</source>
-        <translation>Anfragen, die ab %2 gesendet wurden und scheiterten: %1.</translation>
-    </message>
-    <message>
-        <source>Writes took a median of %1 after %3, against %2 before.</source>
-        <translation>Schreibzugriffe dauerten ab %3 im Median %1, davor %2.</translation>
     </message>
     <message>
         <source>%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4.</source>
@@ -30124,131 +30182,13 @@ ab %2</translation>
         <translation>Auf %2 folgten %1 ohne Commits</translation>
     </message>
     <message>
-        <source>No commits for %1 after the end of %2</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1 ohne Commits, als es %2 nicht mehr gab</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the leadership transfer</source>
-        <translation>Auf die Übergabe folgten %1 ohne Commits</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the timeout by hand</source>
-        <translation>Auf den Timeout von Hand folgten %1 ohne Commits</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the membership change</source>
-        <translation>Auf die Mitgliedschaftsänderung folgten %1 ohne Commits</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the change of rules or timers</source>
-        <translation>Auf die Änderung der Regeln oder Timer folgten %1 ohne Commits</translation>
-    </message>
-    <message>
         <source>No commits for %1</source>
         <translation>Es gab %1 lang keine Commits</translation>
-    </message>
-    <message>
-        <source>the leader stayed, but writes had to wait</source>
-        <translation>Der Leader blieb, aber Schreibzugriffe mussten warten</translation>
     </message>
     <message>
         <source>; </source>
         <comment>between clauses</comment>
         <translation>; </translation>
-    </message>
-    <message>
-        <source>%1 until %2 timed out</source>
-        <translation>%1 bis zum Timeout von %2</translation>
-    </message>
-    <message>
-        <source>%1 won after %2</source>
-        <translation>%1 gewann nach %2</translation>
-    </message>
-    <message>
-        <source>%1, and then %2 won</source>
-        <translation>%1, dann gewann %2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between phases</comment>
-        <translation>, </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests timed out</source>
-        <translation>
-            <numerusform>%Ln Anfrage lief in den Timeout</numerusform>
-            <numerusform>%Ln Anfragen liefen in den Timeout</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests failed</source>
-        <translation>
-            <numerusform>%Ln Anfrage scheiterte</numerusform>
-            <numerusform>%Ln Anfragen scheiterten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more failed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln weitere scheiterte</numerusform>
-            <numerusform>%Ln weitere scheiterten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests were delayed</source>
-        <translation>
-            <numerusform>%Ln Anfrage verzögerte sich</numerusform>
-            <numerusform>%Ln Anfragen verzögerten sich</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln were delayed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln verzögerte sich</numerusform>
-            <numerusform>%Ln verzögerten sich</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests have no reply yet</source>
-        <translation>
-            <numerusform>%Ln Anfrage ist noch ohne Antwort</numerusform>
-            <numerusform>%Ln Anfragen sind noch ohne Antwort</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln have no reply yet</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln ist noch ohne Antwort</numerusform>
-            <numerusform>%Ln sind noch ohne Antwort</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It lasted from %1 to %2.</source>
-        <comment>an outage</comment>
-        <translation>Der Ausfall dauerte von %1 bis %2.</translation>
-    </message>
-    <message>
-        <source>It began at %1.</source>
-        <comment>an outage</comment>
-        <translation>Der Ausfall begann bei %1.</translation>
-    </message>
-    <message>
-        <source>The cluster also had %1.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>Außerdem gab es %1.</translation>
-    </message>
-    <message>
-        <source>%1 ended at %2.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>Ab %2 gab es %1 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>%1 won term %2 at %3, and the first commit took another %4.</source>
-        <translation>%1 gewann Term %2 bei %3, und der erste Commit dauerte weitere %4.</translation>
     </message>
     <message>
         <source>no outages</source>
@@ -30274,26 +30214,6 @@ ab %2</translation>
     <message>
         <source>the outage is gone, or at most half as long</source>
         <translation>entfällt der Ausfall oder dauert höchstens halb so lange</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the restart of %2</source>
-        <translation>Auf den Neustart von %2 folgten %1 ohne Commits</translation>
-    </message>
-    <message numerus="yes">
-        <source>Since then, %Ln requests have failed.</source>
-        <translation>
-            <numerusform>Seitdem ist %Ln Anfrage gescheitert.</numerusform>
-            <numerusform>Seitdem sind %Ln Anfragen gescheitert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 until the end of %2</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1, bis es %2 nicht mehr gab</translation>
-    </message>
-    <message>
-        <source>%1 until the restart of %2</source>
-        <translation>%1 bis zum Neustart von %2</translation>
     </message>
     <message>
         <source>%1 needs no other node to commit, so it waits only for its own disk.</source>
@@ -30342,16 +30262,8 @@ ab %2</translation>
         <translation>Jeder Commit von %1 wartet auf einen Roundtrip bis zu %2: %3, dazu die Zeit der Festplatte.</translation>
     </message>
     <message>
-        <source>the leader kept enough working voters</source>
-        <translation>Der Leader behielt genug arbeitsfähige Voter</translation>
-    </message>
-    <message>
         <source>With this change, Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
         <translation>Mit dieser Änderung sagt „Warum“ nur, was geschehen ist. „Kann das schiefgehen?“ schaut voraus.</translation>
-    </message>
-    <message>
-        <source>no leader had enough working voters</source>
-        <translation>Kein Leader hatte genug arbeitsfähige Voter</translation>
     </message>
     <message numerus="yes">
         <source>%1 split the vote of term %2, so none of them got %n votes.</source>
@@ -30439,6 +30351,512 @@ ab %2</translation>
     <message>
         <source>The run does not show which node crashed.</source>
         <translation>Der Lauf zeigt nicht, welcher Knoten abgestürzt ist.</translation>
+    </message>
+    <message>
+        <source>This fault begins after the playhead.</source>
+        <translation>Diese Störung beginnt erst nach der Abspielposition.</translation>
+    </message>
+    <message>
+        <source>%1 still runs, but its next write will stop it.</source>
+        <translation>%1 läuft noch, stoppt aber beim nächsten Schreiben.</translation>
+    </message>
+    <message>
+        <source>%1 sends lost entries again, and needs only a majority.</source>
+        <translation>%1 sendet verlorene Einträge erneut und braucht nur eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 waits only for the fastest %2 of %3 voters.</source>
+        <translation>%1 wartet nur auf die schnellsten %2 von %3 Votern.</translation>
+    </message>
+    <message>
+        <source>%1 still has %2 of %3 voters, and needs %4.</source>
+        <translation>%1 hat noch %2 von %3 Votern und braucht %4.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed.</source>
+        <translation>
+            <numerusform>%Ln Anfrage ist gescheitert.</numerusform>
+            <numerusform>%Ln Anfragen sind gescheitert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests hang.</source>
+        <translation>
+            <numerusform>%Ln Anfrage hängt.</numerusform>
+            <numerusform>%Ln Anfragen hängen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>Nothing was committed for %1, from %2 to %3, and the longest part was %4.</source>
+        <translation>%1 lang wurde nichts committet, von %2 bis %3; der längste Teil: %4.</translation>
+    </message>
+    <message>
+        <source>Nothing has been committed since %1, and the longest part so far is %2.</source>
+        <translation>Seit dem Zeitpunkt %1 wurde nichts committet; der bisher längste Teil: %2.</translation>
+    </message>
+    <message>
+        <source>The rest: %1.</source>
+        <translation>Der Rest: %1.</translation>
+    </message>
+    <message>
+        <source>The change removed the leader %1 at %2. A leadership transfer before it avoids the wait for a timeout.</source>
+        <translation>Die Änderung entfernte bei %2 den Leader %1. Eine Leader-Übergabe davor erspart das Warten auf einen Timeout.</translation>
+    </message>
+    <message>
+        <source>The requests at %1 get no reply.</source>
+        <translation>Die Anfragen bei %1 bleiben ohne Antwort.</translation>
+    </message>
+    <message>
+        <source>%1 kept running, because it had nothing to write. The first write would have stopped it.</source>
+        <translation>%1 lief weiter, weil es nichts zu schreiben gab. Das erste Schreiben hätte den Knoten gestoppt.</translation>
+    </message>
+    <message>
+        <source>%1 kept running, because it had nothing to write. The first write would have stopped this leader, and cost an election timeout of %2 to %3.</source>
+        <translation>%1 lief weiter, weil es nichts zu schreiben gab. Das erste Schreiben hätte diesen Leader gestoppt und einen Wahl-Timeout von %2 bis %3 gekostet.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>no outage</comment>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <comment>faults</comment>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>also: %1</source>
+        <comment>other faults that were active</comment>
+        <translation>zugleich: %1</translation>
+    </message>
+    <message>
+        <source>You did</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Ausfall</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <comment>requests</comment>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Hanging</source>
+        <comment>requests</comment>
+        <translation>Hängen</translation>
+    </message>
+    <message>
+        <source>Median write</source>
+        <translation>Median Schreiben</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>Ganzer Lauf</translation>
+    </message>
+    <message>
+        <source>%1, %2 times</source>
+        <comment>a fault; two or more</comment>
+        <translation>%1, %2-mal</translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>kein Ausfall</translation>
+    </message>
+    <message>
+        <source>an outage of %1</source>
+        <translation>ein Ausfall von %1</translation>
+    </message>
+    <message>
+        <source>%1 outages of %2 in all</source>
+        <comment>two or more</comment>
+        <translation>%1 Ausfälle von insgesamt %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed requests</source>
+        <translation>
+            <numerusform>%Ln gescheiterte Anfrage</numerusform>
+            <numerusform>%Ln gescheiterte Anfragen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hanging requests</source>
+        <translation>
+            <numerusform>%Ln hängende Anfrage</numerusform>
+            <numerusform>%Ln hängende Anfragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a median write of %1 instead of %2</source>
+        <translation>im Median %1 statt %2 pro Schreibanfrage</translation>
+    </message>
+    <message>
+        <source>a median write of %1</source>
+        <translation>im Median %1 pro Schreibanfrage</translation>
+    </message>
+    <message>
+        <source>the leadership transfer</source>
+        <comment>after “after”</comment>
+        <translation>die Übergabe</translation>
+    </message>
+    <message>
+        <source>the timeout by hand</source>
+        <comment>after “after”</comment>
+        <translation>den Timeout von Hand</translation>
+    </message>
+    <message>
+        <source>the membership change</source>
+        <comment>after “after”</comment>
+        <translation>die Mitgliedschaftsänderung</translation>
+    </message>
+    <message>
+        <source>the change of rules or timers</source>
+        <comment>after “after”</comment>
+        <translation>die Änderung der Regeln oder Timer</translation>
+    </message>
+    <message>
+        <source>The leader %1 crashed.</source>
+        <translation>Der Leader %1 stürzte ab.</translation>
+    </message>
+    <message>
+        <source>The leader %1 was paused.</source>
+        <translation>Der Leader %1 wurde pausiert.</translation>
+    </message>
+    <message>
+        <source>The leader %1 was cut off.</source>
+        <translation>Der Leader %1 wurde abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The leader %1 had too few working voters.</source>
+        <translation>Der Leader %1 hatte zu wenige funktionierende Voter.</translation>
+    </message>
+    <message>
+        <source>%1 stepped down, because it heard no majority in time.</source>
+        <translation>%1 trat zurück, weil keine Mehrheit rechtzeitig antwortete.</translation>
+    </message>
+    <message>
+        <source>The change removed the leader %1.</source>
+        <translation>Die Änderung entfernte den Leader %1.</translation>
+    </message>
+    <message>
+        <source>%1 took no writes while it handed over to %2.</source>
+        <translation>%1 nahm während der Übergabe an %2 keine Schreibanfragen an.</translation>
+    </message>
+    <message>
+        <source>A higher term deposed %1.</source>
+        <translation>Ein höherer Term setzte %1 ab.</translation>
+    </message>
+    <message>
+        <source>The higher term of %1 deposed %2.</source>
+        <translation>Der höhere Term von %1 setzte %2 ab.</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after %2</source>
+        <comment>the restart of S1, the membership change</comment>
+        <translation>Auf %2 folgten %1 ohne Commits</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 won %n more elections, and stepped down each time.</source>
+        <translation>
+            <numerusform>%1 gewann %n weitere Wahl und trat wieder zurück.</numerusform>
+            <numerusform>%1 gewann %n weitere Wahlen und trat jedes Mal zurück.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more leaders were lost before they could commit.</source>
+        <translation>
+            <numerusform>%n weiterer Leader ging verloren, bevor er committen konnte.</numerusform>
+            <numerusform>%n weitere Leader gingen verloren, bevor sie committen konnten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without a majority</source>
+        <comment>2 s …</comment>
+        <translation>ohne Mehrheit</translation>
+    </message>
+    <message>
+        <source>without a majority, until %1</source>
+        <comment>2 s …; the restart of S1</comment>
+        <translation>ohne Mehrheit, im Warten auf %1</translation>
+    </message>
+    <message>
+        <source>no majority</source>
+        <comment>a phase</comment>
+        <translation>keine Mehrheit</translation>
+    </message>
+    <message>
+        <source>timeout</source>
+        <comment>a phase</comment>
+        <translation>Timeout</translation>
+    </message>
+    <message>
+        <source>while the heartbeats of %1 held back an election</source>
+        <comment>2 s …</comment>
+        <translation>ohne Wahl, weil %1 weiter Heartbeats sandte</translation>
+    </message>
+    <message>
+        <source>waiting for a timeout</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf einen Timeout</translation>
+    </message>
+    <message>
+        <source>until %1 timed out</source>
+        <comment>2 s …</comment>
+        <translation>bis zum Timeout von %1</translation>
+    </message>
+    <message>
+        <source>for a split vote in term %1</source>
+        <comment>2 s …</comment>
+        <translation>für ein Patt in Term %1</translation>
+    </message>
+    <message>
+        <source>split vote</source>
+        <comment>a phase</comment>
+        <translation>Patt</translation>
+    </message>
+    <message>
+        <source>for term %1, lost for an outdated log</source>
+        <comment>2 s …</comment>
+        <translation>für Term %1, verloren wegen eines veralteten Logs</translation>
+    </message>
+    <message>
+        <source>outdated log</source>
+        <comment>a phase</comment>
+        <translation>veraltetes Log</translation>
+    </message>
+    <message>
+        <source>for term %1, whose votes were late or lost</source>
+        <comment>2 s …</comment>
+        <translation>für Term %1, dessen Stimmen zu spät kamen oder verloren gingen</translation>
+    </message>
+    <message>
+        <source>votes missed</source>
+        <comment>a phase</comment>
+        <translation>Stimmen verpasst</translation>
+    </message>
+    <message>
+        <source>for term %1, with too few votes</source>
+        <comment>2 s …</comment>
+        <translation>für Term %1, mit zu wenigen Stimmen</translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <comment>a phase</comment>
+        <translation>zu wenige Stimmen</translation>
+    </message>
+    <message>
+        <source>while %1 denied its pre-vote</source>
+        <comment>2 s …</comment>
+        <translation>ohne das Pre-Vote von %1</translation>
+    </message>
+    <message>
+        <source>while %1 denied its pre-vote, until %2 won</source>
+        <comment>2 s …</comment>
+        <translation>ohne das Pre-Vote von %1, bis %2 gewann</translation>
+    </message>
+    <message>
+        <source>pre-vote denied</source>
+        <comment>a phase</comment>
+        <translation>Pre-Vote verweigert</translation>
+    </message>
+    <message>
+        <source>mostly for pre-votes, until %1 won term %2</source>
+        <comment>2 s …</comment>
+        <translation>vor allem für Pre-Votes, bis %1 Term %2 gewann</translation>
+    </message>
+    <message>
+        <source>until %1 won term %2</source>
+        <comment>2 s …</comment>
+        <translation>bis zum Sieg von %1 in Term %2</translation>
+    </message>
+    <message>
+        <source>%1 wins</source>
+        <comment>a phase</comment>
+        <translation>%1 gewinnt</translation>
+    </message>
+    <message>
+        <source>waiting for pre-votes</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf Pre-Votes</translation>
+    </message>
+    <message>
+        <source>pre-votes</source>
+        <comment>a phase</comment>
+        <translation>Pre-Votes</translation>
+    </message>
+    <message>
+        <source>waiting for the votes of term %1</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf die Stimmen von Term %1</translation>
+    </message>
+    <message>
+        <source>votes</source>
+        <comment>a phase</comment>
+        <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>the disk of %1</source>
+        <translation>die Platte von %1</translation>
+    </message>
+    <message>
+        <source>the disks of %1</source>
+        <translation>die Platten von %1</translation>
+    </message>
+    <message>
+        <source>for a write to get from %1 to %2</source>
+        <comment>2 s …</comment>
+        <translation>für den Weg einer Schreibanfrage von %1 zu %2</translation>
+    </message>
+    <message>
+        <source>link</source>
+        <comment>a phase</comment>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <comment>2 s …; the disk of S1</comment>
+        <translation>Warten auf %1</translation>
+    </message>
+    <message>
+        <source>waiting for %1 and the links of %2</source>
+        <comment>2 s …; the disk of S1</comment>
+        <translation>Warten auf %1 und die Verbindungen von %2</translation>
+    </message>
+    <message>
+        <source>disks</source>
+        <comment>a phase</comment>
+        <translation>Platten</translation>
+    </message>
+    <message>
+        <source>disks and links</source>
+        <comment>a phase</comment>
+        <translation>Platten und Verbindungen</translation>
+    </message>
+    <message>
+        <source>waiting for %1&apos;s links to %2</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf die Verbindungen von %1 zu %2</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <comment>a phase</comment>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>for %1 to commit over its links and disks</source>
+        <comment>2 s …</comment>
+        <translation>für den Commit von %1 über Verbindungen und Platten</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <comment>a phase</comment>
+        <translation>Commit</translation>
+    </message>
+    <message>
+        <source>for the transfer to %1</source>
+        <comment>2 s …</comment>
+        <translation>für die Übergabe an %1</translation>
+    </message>
+    <message>
+        <source>transfer</source>
+        <comment>a phase</comment>
+        <translation>Übergabe</translation>
+    </message>
+    <message>
+        <source>for %1 to repair the log of %2</source>
+        <comment>2 s …</comment>
+        <translation>für die Reparatur des Logs von %2 durch %1</translation>
+    </message>
+    <message>
+        <source>log repair</source>
+        <comment>a phase</comment>
+        <translation>Log-Reparatur</translation>
+    </message>
+    <message>
+        <source>%1 won</source>
+        <comment>a number of elections</comment>
+        <translation>%1 gewonnen</translation>
+    </message>
+    <message>
+        <source>for %1 elections</source>
+        <comment>2 s …; two or more</comment>
+        <translation>für %1 Wahlen</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>for 5 elections; their outcomes</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>waiting for disks and links</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf Platten und Verbindungen</translation>
+    </message>
+    <message>
+        <source>waiting for disks</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf Platten</translation>
+    </message>
+    <message>
+        <source>waiting for links</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf Verbindungen</translation>
+    </message>
+    <message>
+        <source>waiting for timeouts</source>
+        <comment>2 s …</comment>
+        <translation>Warten auf Timeouts</translation>
+    </message>
+    <message>
+        <source>elections</source>
+        <comment>phases</comment>
+        <translation>Wahlen</translation>
+    </message>
+    <message>
+        <source>for transfers</source>
+        <comment>2 s …</comment>
+        <translation>für Übergaben</translation>
+    </message>
+    <message>
+        <source>for repairs of logs</source>
+        <comment>2 s …</comment>
+        <translation>für Log-Reparaturen</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>187 ms; until S1 timed out</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>the restart of %1</source>
+        <comment>after “until” or “after”</comment>
+        <translation>den Neustart von %1</translation>
+    </message>
+    <message>
+        <source>the end of %1</source>
+        <comment>after “until” or “after”; faults, as after “without”</comment>
+        <translation>das Ende der Störung (ohne %1)</translation>
+    </message>
+    <message>
+        <source>This period comes after the playhead.</source>
+        <translation>Dieser Zeitraum liegt nach der Abspielposition.</translation>
+    </message>
+    <message>
+        <source>This tells the period only up to the playhead.</source>
+        <translation>Dies schildert den Zeitraum nur bis zur Abspielposition.</translation>
+    </message>
+    <message>
+        <source>the longest part is at least a third shorter</source>
+        <translation>ist der längste Teil mindestens ein Drittel kürzer</translation>
     </message>
 </context>
 </TS>

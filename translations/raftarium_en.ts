@@ -177,6 +177,13 @@
             <numerusform>%Ln terms: %1 won, %2 with no known winner</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>%Ln more action</numerusform>
+            <numerusform>%Ln more actions</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -270,15 +277,11 @@
             <numerusform>It repeats %Ln more commands from shortly before or during the outage.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>ui::ChartsView</name>
     <message numerus="yes">
-        <source>%1, and %n more</source>
-        <comment>faults</comment>
+        <source>%1 won none of the %Ln repetitions.</source>
         <translation>
-            <numerusform>%1, and %n more</numerusform>
-            <numerusform>%1, and %n more</numerusform>
+            <numerusform>%1 did not win in %Ln repetition.</numerusform>
+            <numerusform>%1 won none of the %Ln repetitions.</numerusform>
         </translation>
     </message>
 </context>
@@ -696,20 +699,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln requests have failed or are stuck.</source>
-        <translation>
-            <numerusform>%Ln request has failed or is stuck.</numerusform>
-            <numerusform>%Ln requests have failed or are stuck.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
-        <translation>
-            <numerusform>%Ln write was accepted meanwhile, in %1.</numerusform>
-            <numerusform>%Ln writes were accepted meanwhile, in a median of %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n split votes so far</source>
         <translation>
             <numerusform>%n split vote so far</numerusform>
@@ -721,65 +710,6 @@
         <translation>
             <numerusform>%n term has failed</numerusform>
             <numerusform>%n terms have failed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests timed out</source>
-        <translation>
-            <numerusform>%Ln request timed out</numerusform>
-            <numerusform>%Ln requests timed out</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests failed</source>
-        <translation>
-            <numerusform>%Ln request failed</numerusform>
-            <numerusform>%Ln requests failed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more failed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln more failed</numerusform>
-            <numerusform>%Ln more failed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests were delayed</source>
-        <translation>
-            <numerusform>%Ln request was delayed</numerusform>
-            <numerusform>%Ln requests were delayed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln were delayed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln was delayed</numerusform>
-            <numerusform>%Ln were delayed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests have no reply yet</source>
-        <translation>
-            <numerusform>%Ln request has no reply yet</numerusform>
-            <numerusform>%Ln requests have no reply yet</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln have no reply yet</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln has no reply yet</numerusform>
-            <numerusform>%Ln have no reply yet</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Since then, %Ln requests have failed.</source>
-        <translation>
-            <numerusform>Since then, %Ln request has failed.</numerusform>
-            <numerusform>Since then, %Ln requests have failed.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -843,6 +773,48 @@
         <translation>
             <numerusform>%1 committed entry %2 at %3, because it was from its own term and needed %n copy (%4).</numerusform>
             <numerusform>%1 committed entry %2 at %3, because it was from its own term and needed %n copies (%4).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed.</source>
+        <translation>
+            <numerusform>%Ln request has failed.</numerusform>
+            <numerusform>%Ln requests have failed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests hang.</source>
+        <translation>
+            <numerusform>%Ln request hangs.</numerusform>
+            <numerusform>%Ln requests hang.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed requests</source>
+        <translation>
+            <numerusform>%Ln failed request</numerusform>
+            <numerusform>%Ln failed requests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hanging requests</source>
+        <translation>
+            <numerusform>%Ln hanging request</numerusform>
+            <numerusform>%Ln hanging requests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 won %n more elections, and stepped down each time.</source>
+        <translation>
+            <numerusform>%1 won %n more election, and stepped down again.</numerusform>
+            <numerusform>%1 won %n more elections, and stepped down each time.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more leaders were lost before they could commit.</source>
+        <translation>
+            <numerusform>%n more leader was lost before it could commit.</numerusform>
+            <numerusform>%n more leaders were lost before they could commit.</numerusform>
         </translation>
     </message>
 </context>

@@ -3678,6 +3678,10 @@
         <source>Task</source>
         <translation>任务</translation>
     </message>
+    <message>
+        <source>Costs</source>
+        <translation>代价</translation>
+    </message>
 </context>
 <context>
     <name>app::Presenter</name>
@@ -9913,10 +9917,6 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
 退出码：0 = 已回答，2 = 参数无效，3 = 无法读取记录。</translation>
     </message>
     <message>
-        <source>Requests that failed without an outage: %1 of %2</source>
-        <translation>未遇到中断却失败的请求：%1 个，共 %2 个</translation>
-    </message>
-    <message>
         <source>For a recording, it repeats the incident behind an outage with other random numbers, and tells how long such an outage takes and who wins. The same arguments give the same results.
 There are also four examples.</source>
         <translation>对于一份记录，用不同的随机数重复引发中断的事故，给出这种中断持续多久、谁会当选。参数相同，结果就相同。
@@ -10495,6 +10495,16 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
     <message>
         <source>to an unknown time</source>
         <translation>起，结束时间未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>另外 %Ln 个操作</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Costs</source>
+        <translation>代价</translation>
     </message>
 </context>
 <context>
@@ -13204,10 +13214,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>谁当选：%1。</translation>
     </message>
     <message>
-        <source>%1 could win, but never did.</source>
-        <translation>%1 有可能当选，但从未当选。</translation>
-    </message>
-    <message>
         <source>Who never wins: %1</source>
         <translation>谁从未当选：%1</translation>
     </message>
@@ -13343,6 +13349,47 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>no outage</source>
         <translation>无中断</translation>
+    </message>
+    <message>
+        <source>Yours lasted until you healed it after %1.</source>
+        <translation>你的中断一直持续到你在 %1 后解除故障。</translation>
+    </message>
+    <message>
+        <source>Yours lasted until the fault ended after %1.</source>
+        <translation>你的中断一直持续到故障在 %1 后结束。</translation>
+    </message>
+    <message>
+        <source>That was not luck.</source>
+        <translation>这与运气无关。</translation>
+    </message>
+    <message>
+        <source>%1 do not last that long.</source>
+        <comment>a share</comment>
+        <translation>%1 的重复没有持续这么久。</translation>
+    </message>
+    <message>
+        <source>The election after that took %1.</source>
+        <translation>随后的选举用了 %1。</translation>
+    </message>
+    <message>
+        <source>The election after that took %1, and typically takes %2.</source>
+        <translation>随后的选举用了 %1，通常需要 %2。</translation>
+    </message>
+    <message>
+        <source>This overrides what you set for %1.</source>
+        <comment>nodes</comment>
+        <translation>这会覆盖你为 %1 所做的设置。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 won none of the %Ln repetitions.</source>
+        <translation>
+            <numerusform>%1 在 %Ln 次重复中均未当选。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>as recorded</source>
+        <comment>a value</comment>
+        <translation>与记录相同</translation>
     </message>
 </context>
 <context>
@@ -15244,13 +15291,6 @@ forked from %2 at %3, ends at %4</source>
         <source>Time in outages</source>
         <translation>中断总时长</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, and %n more</source>
-        <comment>faults</comment>
-        <translation>
-            <numerusform>%1，另有 %n 个</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No charts are selected. Click the button at the top left to add some.</source>
         <translation>未选择图表。点击左上角的按钮添加。</translation>
@@ -15873,6 +15913,11 @@ index %1 and term %2</source>
         <comment>3 of 5</comment>
         <translation>%1 可投票</translation>
     </message>
+    <message>
+        <source>%1 hang</source>
+        <comment>two or more requests</comment>
+        <translation>%1 个挂起</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16223,6 +16268,57 @@ index %1 and term %2</source>
     <message>
         <source>Matching actions</source>
         <translation>匹配的操作</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CostsPanel</name>
+    <message>
+        <source>Costs</source>
+        <translation>代价</translation>
+    </message>
+    <message>
+        <source>One row for each thing that you did. Select a row to see where its time went.</source>
+        <translation>每个操作占一行。选中一行可查看时间花在了哪里。</translation>
+    </message>
+    <message>
+        <source>Select a row to see where its time went.</source>
+        <translation>选中一行可查看时间花在了哪里。</translation>
+    </message>
+    <message>
+        <source>How long the fault was active</source>
+        <translation>故障持续了多久</translation>
+    </message>
+    <message>
+        <source>The time without commits, in the outages that began before your next action</source>
+        <translation>在下一个操作之前开始的各次中断中，没有提交的时间</translation>
+    </message>
+    <message>
+        <source>Requests that were rejected, or whose outcome is unknown</source>
+        <translation>被拒绝或结果未知的请求</translation>
+    </message>
+    <message>
+        <source>Requests that are overdue and have no reply yet</source>
+        <translation>已超过正常用时且尚无回复的请求</translation>
+    </message>
+    <message>
+        <source>The median time of an accepted write while the fault was active</source>
+        <translation>故障期间被接受的写入的用时中位数</translation>
+    </message>
+    <message>
+        <source>The faults of this run are unknown.</source>
+        <translation>此次运行的故障未知。</translation>
+    </message>
+    <message>
+        <source>Ask why</source>
+        <translation>询问原因</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>回放中断</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>这是运气吗？</translation>
     </message>
 </context>
 <context>
@@ -20172,6 +20268,36 @@ index %1 and term %2</source>
         <comment>the delay between two data centers</comment>
         <translation>%1，部分切断</translation>
     </message>
+    <message>
+        <source>%1 are down</source>
+        <comment>two or more nodes</comment>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>no fault</source>
+        <comment>the time before the first one</comment>
+        <translation>无故障</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <comment>… is down</comment>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <comment>the disk of …</comment>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>the leader</source>
+        <comment>… is down</comment>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>the leader</source>
+        <comment>the disk of …</comment>
+        <translation>领导者</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -20875,6 +21001,17 @@ index %1 and term %2</source>
     <message>
         <source>All nodes are in one group, so the partition ends.</source>
         <translation>所有节点都在同一组，分区将结束。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PhaseBar</name>
+    <message>
+        <source>Phases of the outage</source>
+        <translation>中断的各个阶段</translation>
+    </message>
+    <message>
+        <source>Click to go there.</source>
+        <translation>点击可跳转到此处。</translation>
     </message>
 </context>
 <context>
@@ -27048,10 +27185,6 @@ since %2</source>
         <translation>启用%1</translation>
     </message>
     <message>
-        <source>This fault is not active at the playhead.</source>
-        <translation>该故障在当前播放位置未生效。</translation>
-    </message>
-    <message>
         <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
         <translation>为什么 %1 不知道索引 %2 已提交？</translation>
     </message>
@@ -29903,42 +30036,8 @@ since %2</source>
         <translation>领导者计入了对较早任期请求的响应。请求的任期不再是 currentTerm 时，应丢弃它的响应。</translation>
     </message>
     <message>
-        <source>%1 sends lost entries again, and needs only a majority</source>
-        <translation>%1 会重发丢失的条目，且只需多数确认</translation>
-    </message>
-    <message>
-        <source>%1 waits only for the fastest %2 of %3 voters</source>
-        <translation>%1 只等待 %3 个投票成员中最快的 %2 个</translation>
-    </message>
-    <message>
-        <source>%1 still has %2 of %3 voters, and needs %4</source>
-        <translation>%1 仍有 %3 个投票成员中的 %2 个，只需 %4 个</translation>
-    </message>
-    <message>
-        <source>No outage after %1, but writes got slower: %2 instead of %3.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1之后没有中断，但写请求变慢了：从 %3 变为 %2。</translation>
-    </message>
-    <message>
-        <source>No outage after %1: %2.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1之后没有中断：%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests have failed or are stuck.</source>
-        <translation>
-            <numerusform>%Ln 个请求失败或卡住。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No write has tested it. A stream of writes would show whether commits got slower.</source>
         <translation>期间没有写请求。连续发送写请求可以看出提交是否变慢。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
-        <translation>
-            <numerusform>期间接受了 %Ln 个写请求，耗时中位数为 %1。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -29950,52 +30049,12 @@ since %2</source>
         <translation>这段时间内没有记录到选举、提交、新的故障或丢包。</translation>
     </message>
     <message>
-        <source>Nothing was committed for %1, from %2 to %3.</source>
-        <translation>从 %2 到 %3，有 %1 没有任何提交。</translation>
-    </message>
-    <message>
-        <source>Nothing has been committed since %1.</source>
-        <translation>自 %1 起没有任何提交。</translation>
-    </message>
-    <message>
-        <source>Later in this run, nothing is committed for %1, from %2 on.</source>
-        <translation>此次运行稍后从 %2 起，有 %1 没有任何提交。</translation>
-    </message>
-    <message>
-        <source>%1 stops leading at %2.</source>
-        <translation>%1 在 %2 不再是领导者。</translation>
-    </message>
-    <message>
-        <source>There has been no outage since %1.</source>
-        <translation>自 %1 起没有发生中断。</translation>
-    </message>
-    <message>
         <source>The outage followed %1 at %2.</source>
         <translation>中断发生在%1（%2）之后。</translation>
     </message>
     <message>
         <source>The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than the election timeout of at most %3.</source>
         <translation>此次运行已有 %1 任领导者。故障反复出现，每轮持续 %2，超过了最长 %3 的选举超时。</translation>
-    </message>
-    <message>
-        <source>%1 timed out at %2, and %3 won term %4 at %5.</source>
-        <translation>%1 在 %2 超时，%3 在 %5 赢得任期 %4。</translation>
-    </message>
-    <message>
-        <source>%1 won term %2 after %3.</source>
-        <translation>%1 在 %3 后赢得任期 %2。</translation>
-    </message>
-    <message>
-        <source>Requests that met the outage and failed: %1.</source>
-        <translation>遇到中断而失败的请求：%1。</translation>
-    </message>
-    <message>
-        <source>Requests that were sent since %2 and failed: %1.</source>
-        <translation>自 %2 起发送且失败的请求：%1。</translation>
-    </message>
-    <message>
-        <source>Writes took a median of %1 after %3, against %2 before.</source>
-        <translation>%3 之后写请求耗时的中位数为 %1，此前为 %2。</translation>
     </message>
     <message>
         <source>%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4.</source>
@@ -30036,124 +30095,13 @@ since %2</source>
         <translation>%2之后，有 %1 没有提交</translation>
     </message>
     <message>
-        <source>No commits for %1 after the end of %2</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%2结束后，有 %1 没有提交</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the leadership transfer</source>
-        <translation>领导权转移之后，有 %1 没有提交</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the timeout by hand</source>
-        <translation>手动超时之后，有 %1 没有提交</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the membership change</source>
-        <translation>成员变更之后，有 %1 没有提交</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the change of rules or timers</source>
-        <translation>更改规则或计时器之后，有 %1 没有提交</translation>
-    </message>
-    <message>
         <source>No commits for %1</source>
         <translation>有 %1 没有提交</translation>
-    </message>
-    <message>
-        <source>the leader stayed, but writes had to wait</source>
-        <translation>领导者未变，但写请求只能等待</translation>
     </message>
     <message>
         <source>; </source>
         <comment>between clauses</comment>
         <translation>；</translation>
-    </message>
-    <message>
-        <source>%1 until %2 timed out</source>
-        <translation>%1 后 %2 超时</translation>
-    </message>
-    <message>
-        <source>%1 won after %2</source>
-        <translation>%1 在 %2 后当选</translation>
-    </message>
-    <message>
-        <source>%1, and then %2 won</source>
-        <translation>%1，随后 %2 当选</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between phases</comment>
-        <translation>，</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests timed out</source>
-        <translation>
-            <numerusform>%Ln 个请求超时</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests failed</source>
-        <translation>
-            <numerusform>%Ln 个请求失败</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more failed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>另外 %Ln 个失败</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests were delayed</source>
-        <translation>
-            <numerusform>%Ln 个请求被延迟</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln were delayed</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln 个被延迟</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln requests have no reply yet</source>
-        <translation>
-            <numerusform>%Ln 个请求尚无回复</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln have no reply yet</source>
-        <comment>requests</comment>
-        <translation>
-            <numerusform>%Ln 个尚无回复</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It lasted from %1 to %2.</source>
-        <comment>an outage</comment>
-        <translation>中断从 %1 持续到 %2。</translation>
-    </message>
-    <message>
-        <source>It began at %1.</source>
-        <comment>an outage</comment>
-        <translation>中断始于 %1。</translation>
-    </message>
-    <message>
-        <source>The cluster also had %1.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>同时还有%1。</translation>
-    </message>
-    <message>
-        <source>%1 ended at %2.</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1在 %2 结束。</translation>
-    </message>
-    <message>
-        <source>%1 won term %2 at %3, and the first commit took another %4.</source>
-        <translation>%1 在 %3 赢得任期 %2，又过了 %4 才有第一次提交。</translation>
     </message>
     <message>
         <source>no outages</source>
@@ -30179,25 +30127,6 @@ since %2</source>
     <message>
         <source>the outage is gone, or at most half as long</source>
         <translation>中断消失或时长至少减半</translation>
-    </message>
-    <message>
-        <source>No commits for %1 after the restart of %2</source>
-        <translation>%2 重启之后，有 %1 没有提交</translation>
-    </message>
-    <message numerus="yes">
-        <source>Since then, %Ln requests have failed.</source>
-        <translation>
-            <numerusform>此后有 %Ln 个请求失败。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 until the end of %2</source>
-        <comment>faults, as after “without”</comment>
-        <translation>%1 后%2结束</translation>
-    </message>
-    <message>
-        <source>%1 until the restart of %2</source>
-        <translation>%1 后 %2 重启</translation>
     </message>
     <message>
         <source>%1 needs no other node to commit, so it waits only for its own disk.</source>
@@ -30246,16 +30175,8 @@ since %2</source>
         <translation>%1 的每次提交都要等待远至 %2 的一次往返：%3，另加磁盘时间。</translation>
     </message>
     <message>
-        <source>the leader kept enough working voters</source>
-        <translation>领导者始终拥有足够的可用投票成员</translation>
-    </message>
-    <message>
         <source>With this change, Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
         <translation>有了这项改动，“为什么”只说明已经发生的事。要预判后果，请用“这会出错吗？”。</translation>
-    </message>
-    <message>
-        <source>no leader had enough working voters</source>
-        <translation>没有领导者拥有足够的可用投票成员</translation>
     </message>
     <message numerus="yes">
         <source>%1 split the vote of term %2, so none of them got %n votes.</source>
@@ -30334,6 +30255,506 @@ since %2</source>
     <message>
         <source>The run does not show which node crashed.</source>
         <translation>这次运行没有显示是哪个节点崩溃了。</translation>
+    </message>
+    <message>
+        <source>This fault begins after the playhead.</source>
+        <translation>此故障在播放位置之后才开始。</translation>
+    </message>
+    <message>
+        <source>%1 still runs, but its next write will stop it.</source>
+        <translation>%1 仍在运行，但下一次写盘会使它停止。</translation>
+    </message>
+    <message>
+        <source>%1 sends lost entries again, and needs only a majority.</source>
+        <translation>%1 会重发丢失的条目，而且只需要多数派。</translation>
+    </message>
+    <message>
+        <source>%1 waits only for the fastest %2 of %3 voters.</source>
+        <translation>%1 只等待 %3 个投票者中最快的 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 still has %2 of %3 voters, and needs %4.</source>
+        <translation>%1 仍有 %3 个投票者中的 %2 个，而它需要 %4 个。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed.</source>
+        <translation>
+            <numerusform>%Ln 个请求失败。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests hang.</source>
+        <translation>
+            <numerusform>%Ln 个请求挂起。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>Nothing was committed for %1, from %2 to %3, and the longest part was %4.</source>
+        <translation>从 %2 到 %3，有 %1 没有提交，其中最长的一段是：%4。</translation>
+    </message>
+    <message>
+        <source>Nothing has been committed since %1, and the longest part so far is %2.</source>
+        <translation>自 %1 起没有任何提交，目前最长的一段是：%2。</translation>
+    </message>
+    <message>
+        <source>The rest: %1.</source>
+        <translation>其余时间：%1。</translation>
+    </message>
+    <message>
+        <source>The change removed the leader %1 at %2. A leadership transfer before it avoids the wait for a timeout.</source>
+        <translation>成员变更在 %2 移除了领导者 %1。事先转移领导权就不必等待超时。</translation>
+    </message>
+    <message>
+        <source>The requests at %1 get no reply.</source>
+        <translation>发往 %1 的请求得不到回复。</translation>
+    </message>
+    <message>
+        <source>%1 kept running, because it had nothing to write. The first write would have stopped it.</source>
+        <translation>%1 没有需要写盘的内容，所以一直在运行。第一次写盘就会使它停止。</translation>
+    </message>
+    <message>
+        <source>%1 kept running, because it had nothing to write. The first write would have stopped this leader, and cost an election timeout of %2 to %3.</source>
+        <translation>%1 没有需要写盘的内容，所以一直在运行。第一次写盘就会使这个领导者停止，代价是一次 %2 到 %3 的选举超时。</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>no outage</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <comment>faults</comment>
+        <translation>另外 %1 个</translation>
+    </message>
+    <message>
+        <source>also: %1</source>
+        <comment>other faults that were active</comment>
+        <translation>同时：%1</translation>
+    </message>
+    <message>
+        <source>You did</source>
+        <translation>你的操作</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>中断</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <comment>requests</comment>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Hanging</source>
+        <comment>requests</comment>
+        <translation>挂起</translation>
+    </message>
+    <message>
+        <source>Median write</source>
+        <translation>写入 中位数</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>整个运行</translation>
+    </message>
+    <message>
+        <source>%1, %2 times</source>
+        <comment>a fault; two or more</comment>
+        <translation>%1，%2 次</translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>没有中断</translation>
+    </message>
+    <message>
+        <source>an outage of %1</source>
+        <translation>一次 %1 的中断</translation>
+    </message>
+    <message>
+        <source>%1 outages of %2 in all</source>
+        <comment>two or more</comment>
+        <translation>%1 次中断（共 %2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed requests</source>
+        <translation>
+            <numerusform>%Ln 个失败的请求</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hanging requests</source>
+        <translation>
+            <numerusform>%Ln 个挂起的请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a median write of %1 instead of %2</source>
+        <translation>写入用时中位数 %1（原为 %2）</translation>
+    </message>
+    <message>
+        <source>a median write of %1</source>
+        <translation>写入用时中位数 %1</translation>
+    </message>
+    <message>
+        <source>the leadership transfer</source>
+        <comment>after “after”</comment>
+        <translation>领导权转移</translation>
+    </message>
+    <message>
+        <source>the timeout by hand</source>
+        <comment>after “after”</comment>
+        <translation>手动超时</translation>
+    </message>
+    <message>
+        <source>the membership change</source>
+        <comment>after “after”</comment>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>the change of rules or timers</source>
+        <comment>after “after”</comment>
+        <translation>规则或计时器变更</translation>
+    </message>
+    <message>
+        <source>The leader %1 crashed.</source>
+        <translation>领导者 %1 崩溃了。</translation>
+    </message>
+    <message>
+        <source>The leader %1 was paused.</source>
+        <translation>领导者 %1 被暂停了。</translation>
+    </message>
+    <message>
+        <source>The leader %1 was cut off.</source>
+        <translation>领导者 %1 被隔断了。</translation>
+    </message>
+    <message>
+        <source>The leader %1 had too few working voters.</source>
+        <translation>领导者 %1 可用的投票者太少。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down, because it heard no majority in time.</source>
+        <translation>%1 没有及时收到多数派的回复，因此退位。</translation>
+    </message>
+    <message>
+        <source>The change removed the leader %1.</source>
+        <translation>成员变更移除了领导者 %1。</translation>
+    </message>
+    <message>
+        <source>%1 took no writes while it handed over to %2.</source>
+        <translation>%1 在向 %2 移交期间不接受写入。</translation>
+    </message>
+    <message>
+        <source>A higher term deposed %1.</source>
+        <translation>更高的任期使 %1 下台。</translation>
+    </message>
+    <message>
+        <source>The higher term of %1 deposed %2.</source>
+        <translation>%1 更高的任期使 %2 下台。</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after %2</source>
+        <comment>the restart of S1, the membership change</comment>
+        <translation>%2之后，有 %1 没有提交</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 won %n more elections, and stepped down each time.</source>
+        <translation>
+            <numerusform>%1 又赢得了 %n 次选举，但每次都退位了。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more leaders were lost before they could commit.</source>
+        <translation>
+            <numerusform>另有 %n 个领导者还没来得及提交就失去了。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without a majority</source>
+        <comment>2 s …</comment>
+        <translation>没有多数派</translation>
+    </message>
+    <message>
+        <source>without a majority, until %1</source>
+        <comment>2 s …; the restart of S1</comment>
+        <translation>没有多数派，直到%1</translation>
+    </message>
+    <message>
+        <source>no majority</source>
+        <comment>a phase</comment>
+        <translation>无多数派</translation>
+    </message>
+    <message>
+        <source>timeout</source>
+        <comment>a phase</comment>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>while the heartbeats of %1 held back an election</source>
+        <comment>2 s …</comment>
+        <translation>%1 的心跳阻止了选举</translation>
+    </message>
+    <message>
+        <source>waiting for a timeout</source>
+        <comment>2 s …</comment>
+        <translation>等待超时</translation>
+    </message>
+    <message>
+        <source>until %1 timed out</source>
+        <comment>2 s …</comment>
+        <translation>等到 %1 超时</translation>
+    </message>
+    <message>
+        <source>for a split vote in term %1</source>
+        <comment>2 s …</comment>
+        <translation>用于任期 %1 的选票瓜分</translation>
+    </message>
+    <message>
+        <source>split vote</source>
+        <comment>a phase</comment>
+        <translation>选票瓜分</translation>
+    </message>
+    <message>
+        <source>for term %1, lost for an outdated log</source>
+        <comment>2 s …</comment>
+        <translation>用于任期 %1，因日志过旧而落选</translation>
+    </message>
+    <message>
+        <source>outdated log</source>
+        <comment>a phase</comment>
+        <translation>日志过旧</translation>
+    </message>
+    <message>
+        <source>for term %1, whose votes were late or lost</source>
+        <comment>2 s …</comment>
+        <translation>用于任期 %1，其选票迟到或丢失</translation>
+    </message>
+    <message>
+        <source>votes missed</source>
+        <comment>a phase</comment>
+        <translation>选票未到</translation>
+    </message>
+    <message>
+        <source>for term %1, with too few votes</source>
+        <comment>2 s …</comment>
+        <translation>用于任期 %1，票数不足</translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <comment>a phase</comment>
+        <translation>票数不足</translation>
+    </message>
+    <message>
+        <source>while %1 denied its pre-vote</source>
+        <comment>2 s …</comment>
+        <translation>%1 拒绝预投票</translation>
+    </message>
+    <message>
+        <source>while %1 denied its pre-vote, until %2 won</source>
+        <comment>2 s …</comment>
+        <translation>%1 拒绝预投票，直到 %2 当选</translation>
+    </message>
+    <message>
+        <source>pre-vote denied</source>
+        <comment>a phase</comment>
+        <translation>预投票被拒</translation>
+    </message>
+    <message>
+        <source>mostly for pre-votes, until %1 won term %2</source>
+        <comment>2 s …</comment>
+        <translation>主要用于预投票，直到 %1 赢得任期 %2</translation>
+    </message>
+    <message>
+        <source>until %1 won term %2</source>
+        <comment>2 s …</comment>
+        <translation>等到 %1 赢得任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 wins</source>
+        <comment>a phase</comment>
+        <translation>%1 当选</translation>
+    </message>
+    <message>
+        <source>waiting for pre-votes</source>
+        <comment>2 s …</comment>
+        <translation>等待预投票</translation>
+    </message>
+    <message>
+        <source>pre-votes</source>
+        <comment>a phase</comment>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>waiting for the votes of term %1</source>
+        <comment>2 s …</comment>
+        <translation>等待任期 %1 的选票</translation>
+    </message>
+    <message>
+        <source>votes</source>
+        <comment>a phase</comment>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>the disk of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+    <message>
+        <source>the disks of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+    <message>
+        <source>for a write to get from %1 to %2</source>
+        <comment>2 s …</comment>
+        <translation>用于把写入从 %1 送到 %2</translation>
+    </message>
+    <message>
+        <source>link</source>
+        <comment>a phase</comment>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <comment>2 s …; the disk of S1</comment>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>waiting for %1 and the links of %2</source>
+        <comment>2 s …; the disk of S1</comment>
+        <translation>等待 %1和 %2 的链路</translation>
+    </message>
+    <message>
+        <source>disks</source>
+        <comment>a phase</comment>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>disks and links</source>
+        <comment>a phase</comment>
+        <translation>磁盘和链路</translation>
+    </message>
+    <message>
+        <source>waiting for %1&apos;s links to %2</source>
+        <comment>2 s …</comment>
+        <translation>等待 %1 到 %2 的链路</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <comment>a phase</comment>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>for %1 to commit over its links and disks</source>
+        <comment>2 s …</comment>
+        <translation>用于 %1 经链路和磁盘完成提交</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <comment>a phase</comment>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>for the transfer to %1</source>
+        <comment>2 s …</comment>
+        <translation>用于向 %1 转移领导权</translation>
+    </message>
+    <message>
+        <source>transfer</source>
+        <comment>a phase</comment>
+        <translation>转移</translation>
+    </message>
+    <message>
+        <source>for %1 to repair the log of %2</source>
+        <comment>2 s …</comment>
+        <translation>用于 %1 修复 %2 的日志</translation>
+    </message>
+    <message>
+        <source>log repair</source>
+        <comment>a phase</comment>
+        <translation>日志修复</translation>
+    </message>
+    <message>
+        <source>%1 won</source>
+        <comment>a number of elections</comment>
+        <translation>%1 次当选</translation>
+    </message>
+    <message>
+        <source>for %1 elections</source>
+        <comment>2 s …; two or more</comment>
+        <translation>用于 %1 次选举</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>for 5 elections; their outcomes</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>waiting for disks and links</source>
+        <comment>2 s …</comment>
+        <translation>等待磁盘和链路</translation>
+    </message>
+    <message>
+        <source>waiting for disks</source>
+        <comment>2 s …</comment>
+        <translation>等待磁盘</translation>
+    </message>
+    <message>
+        <source>waiting for links</source>
+        <comment>2 s …</comment>
+        <translation>等待链路</translation>
+    </message>
+    <message>
+        <source>waiting for timeouts</source>
+        <comment>2 s …</comment>
+        <translation>等待超时</translation>
+    </message>
+    <message>
+        <source>elections</source>
+        <comment>phases</comment>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>for transfers</source>
+        <comment>2 s …</comment>
+        <translation>用于领导权转移</translation>
+    </message>
+    <message>
+        <source>for repairs of logs</source>
+        <comment>2 s …</comment>
+        <translation>用于修复日志</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>187 ms; until S1 timed out</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>the restart of %1</source>
+        <comment>after “until” or “after”</comment>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>the end of %1</source>
+        <comment>after “until” or “after”; faults, as after “without”</comment>
+        <translation>%1结束</translation>
+    </message>
+    <message>
+        <source>This period comes after the playhead.</source>
+        <translation>这段时间在播放位置之后。</translation>
+    </message>
+    <message>
+        <source>This tells the period only up to the playhead.</source>
+        <translation>这里只说明到播放位置为止的情况。</translation>
+    </message>
+    <message>
+        <source>the longest part is at least a third shorter</source>
+        <translation>最长的一段至少缩短三分之一</translation>
     </message>
 </context>
 </TS>

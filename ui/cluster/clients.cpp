@@ -153,7 +153,9 @@ void addRequests(Picture& picture, const ClusterState& state, const scene::Scene
         shape.mayBeStale = label.mayBeStale;
         shape.showsLoss = label.showsLoss;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
-        shape.isPast = asked->response && asked->changedAt <= scene::freshSince(look);
+        if (label.hangs)
+            shape.outcome = raft::trace::Outcome::Unknown;
+        shape.isPast = !label.hangs && asked->response && asked->changedAt <= scene::freshSince(look);
         if (!isOfStream && scene::hasArrow(*asked, state))
             shape.arrowAt = asked->node;
     }

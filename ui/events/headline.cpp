@@ -674,6 +674,8 @@ void Headline::fitOnce()
             m_background->setFont(theme.font(FontRole::Small));
         }
     }
+    if (hasBar && lines(wide) > oneLine)
+        m_sentence->setFont(theme.font(FontRole::BodyStrong));
     const bool hasAll = !hasBar && fits();
     const bool hasSection = hasAll || lines(wide - sectionWidth) <= high;
     if (!hasSection && lines(wide) > high)

@@ -126,7 +126,7 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setMinimumSectionSize(1);
     horizontalHeader()->setStyleSheet(
-        QStringLiteral("QHeaderView::section { padding: 2px %1px; }").arg(cellPadding));
+        QStringLiteral("QHeaderView::section { padding: 2px %1px 2px 2px; }").arg(cellPadding));
     connect(&session, &Session::opened, this, &CostsPanel::forgetRun);
     connect(&session, &Session::refreshed, this, &CostsPanel::dropChoiceAfterCommand);
     connect(&session, &Session::refreshed, this, &CostsPanel::refresh);
@@ -145,7 +145,6 @@ void CostsPanel::forgetRun()
 
 void CostsPanel::refill()
 {
-    const Theme& theme = m_themes.theme();
     const QSignalBlocker silent(this);
     setAccessibleName(tr("Costs"));
     setAccessibleDescription(
@@ -162,7 +161,6 @@ void CostsPanel::refill()
         auto* title = new QTableWidgetItem(
             QString(titles.cells.at(column)).replace(u' ', column == CostLine::Name ? u' ' : u'\n'));
         title->setToolTip(tips.at(column));
-        title->setFont(theme.font(FontRole::Caption));
         title->setTextAlignment(Qt::AlignBottom
                                 | (column == CostLine::Name ? Qt::AlignLeft : Qt::AlignRight));
         setHorizontalHeaderItem(static_cast<int>(column), title);
@@ -233,15 +231,15 @@ void CostsPanel::refresh()
 void CostsPanel::fitColumns()
 {
     const Theme& theme = m_themes.theme();
-    const QFontMetrics figures(theme.font(FontRole::SmallStrong)), titles(theme.font(FontRole::Caption));
+    const QFontMetrics figures(theme.font(FontRole::SmallStrong));
     const QString time = text::duration(std::chrono::milliseconds(888));
     const std::array widest{
-        QString(), time + QStringLiteral(" …"), time, QStringLiteral("8,888"), QStringLiteral("888"), time};
+        QString(), time + QStringLiteral(" …"), time, QStringLiteral("888"), QStringLiteral("888"), time};
     int rest = viewport()->width();
     for (int column = CostLine::Lasted; column < columnCount(); ++column) {
         const int width =
-            std::max(figures.horizontalAdvance(widest.at(static_cast<std::size_t>(column))) + cellPadding,
-                     titles.size(0, horizontalHeaderItem(column)->text()).width() + 2 * cellPadding + 1);
+            std::max(figures.horizontalAdvance(widest.at(static_cast<std::size_t>(column))) + 2 * cellPadding,
+                     horizontalHeader()->sectionSizeHint(column));
         setColumnWidth(column, width);
         rest -= isColumnHidden(column) ? 0 : width;
     }

@@ -21,7 +21,7 @@ bool isAnyOf(const auto& variant)
 
 } // namespace
 
-Actions::Actions() : m_dataCenters(std::make_shared<const DataCenters>())
+Actions::Actions(const DataCenters& atStart) : m_dataCenters(std::make_shared<const DataCenters>(atStart))
 {
     m_all.push_back({.dataCenters = m_dataCenters});
 }
@@ -157,7 +157,9 @@ void Actions::begin(const FaultBegan& began, const Event& event)
     Action& action = m_all[origin.action];
 
     const bool repeats = began.repeat && began.repeat->every > Duration();
-    if (const Fault& asked = repeats ? m_given.fault.value_or(began.fault) : began.fault;
+    const bool followsRole =
+        repeats && m_given.fault && targetOf(*m_given.fault).value_or(NodeId("leader")) == NodeId("leader");
+    if (const Fault& asked = followsRole ? m_given.fault.value_or(began.fault) : began.fault;
         !earlier && std::ranges::count(action.faults, asked) == 0)
         action.faults.push_back(asked);
     if (repeats && m_repeating.try_emplace(began.repeat->id, origin).second)

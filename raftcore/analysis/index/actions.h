@@ -57,7 +57,7 @@ class Actions {
 public:
     static constexpr int mostLanes = 8; // Further actions share the last lane.
 
-    Actions();
+    explicit Actions(const trace::DataCenters& atStart);
     void observe(const trace::Event& event); // each one but the routine, in order
 
     // The first one is empty, and stands for the time before any action.

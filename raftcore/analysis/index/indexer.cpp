@@ -22,6 +22,7 @@ public:
         , m_service(header, m_timeline, m_timeline.m_service, clusterForService())
     {
         m_index.m_header = std::make_shared<const Header>(header);
+        m_timeline.m_actions = Actions(header.dataCenters);
         m_counted.rulesOff = header.rulesOff;
         deviate(m_rules, header.rulesOff);
         for (const NodeId& id : header.nodes)

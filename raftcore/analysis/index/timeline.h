@@ -150,7 +150,7 @@ private:
     Leadership m_leadership;
     LeaderSpans m_committers;
     std::optional<std::size_t> m_lastCommitter;
-    Actions m_actions;
+    Actions m_actions{trace::DataCenters()};
     std::vector<ElectionMark> m_elections;
     std::vector<ViolationMark> m_violations;
     trace::SpilledList<CommitMark> m_commits;

@@ -63,6 +63,16 @@ NodeList targetsIfAlike(const std::vector<Fault>& faults)
     return targets;
 }
 
+// Unlike a name, a role has a form for each place in a sentence, in some languages.
+Text wordsWithRole(const Fault& fault, const Text& asSubject, const Text& asOwner)
+{
+    namespace f = raft::trace::fault;
+    using OfSubject = std::variant<f::Down, f::Pause, f::CrashAt, f::SlowNode, f::LoseWrites, f::TearWrites>;
+    const bool isSubject =
+        visitSealed([]<class Kind>(const Kind&) { return AlternativeOf<Kind, OfSubject>; }, fault);
+    return Narrator::fault(withTarget(fault, NodeId("%1"))).arg(isSubject ? asSubject : asOwner);
+}
+
 Text wordsOf(const std::vector<Fault>& faults)
 {
     const Fault& first = faults.front();
@@ -131,8 +141,13 @@ Text wordsOfFaults(const FaultGroup& group, const raft::trace::DataCenters& cent
 Text nameOfAction(const raft::index::Action& action, std::size_t nodeCount)
 {
     TextList parts;
-    if (nodeCount > 1 && targetsIfAlike(action.faults).size() == nodeCount)
-        parts.push_back(Narrator::fault(withTarget(action.faults.front(), NodeId("all"))));
+    const NodeList targets = targetsIfAlike(action.faults);
+    if (nodeCount > 1 && targets.size() == nodeCount)
+        parts.push_back(wordsWithRole(action.faults.front(), Narrator::tr("every node", "… is down"),
+                                      Narrator::tr("every node", "the disk of …")));
+    else if (targets == NodeList{NodeId("leader")})
+        parts.push_back(wordsWithRole(action.faults.front(), Narrator::tr("the leader", "… is down"),
+                                      Narrator::tr("the leader", "the disk of …")));
     else if (!action.faults.empty())
         parts.push_back(wordsOf(withDataCenters(action.faults, *action.dataCenters)));
     if (!action.commands.empty())

@@ -269,12 +269,6 @@ std::vector<const ClientRequestView*> requestsOf(const ClusterState& state, raft
 {
     std::vector<const ClientRequestView*> shown;
     for (const raft::trace::ClientView& client : state.clients) {
-        if (!client.history.empty() && hangingRequestsOf(client.id, state) > 1) {
-            const auto waiting = std::ranges::find_if(
-                client.history, [](const ClientRequestView& asked) { return !asked.response; });
-            shown.push_back(waiting != client.history.end() ? &*waiting : &client.history.back());
-            continue;
-        }
         const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
         for (const ClientRequestView& asked : client.history) {
             const bool isFresh = !asked.response || asked.changedAt > freshSince || isPlayedByMoves(state);
@@ -313,8 +307,12 @@ RequestLabel labelOf(const ClientRequestView& asked, const ClusterState& state)
         what = text::plain(request.client, 8) + ": " + what;
     const Text where = "→ " + text::of(asked.node);
     if (const int hanging = hangingRequestsOf(request.client, state); hanging > 1)
-        return {text::plain(request.client, 8), where,
-                SceneTr::tr("%1 hang", "two or more requests").arg(hanging)};
+        return {text::plain(request.client, 8),
+                where,
+                SceneTr::tr("%1 hang", "two or more requests").arg(hanging),
+                false,
+                false,
+                true};
     if (!asked.response)
         return {what, where, SceneTr::tr("waiting…")};
     if (asked.response->outcome == Outcome::Refused)

@@ -45,6 +45,7 @@ struct RequestLabel {
     Text state;              // "waiting…"
     bool mayBeStale = false; // The reply is to a local read, so it is not drawn as a success.
     bool showsLoss = false;  // It is a lost write, or a read that misses one.
+    bool hangs = false;      // It tells of the overdue requests of a stream instead.
 };
 RequestLabel labelOf(const raft::trace::ClientRequestView& asked, const raft::trace::ClusterState& state);
 

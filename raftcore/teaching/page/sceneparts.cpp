@@ -53,7 +53,7 @@ Values requestsIn(const Scene& scene, const ClusterState& state, Duration replyS
     for (const trace::ClientRequestView* asked : scene.requests) {
         const ui::scene::RequestLabel label = ui::scene::labelOf(*asked, state);
         const auto& reply = asked->response;
-        const char* look = !reply                  ? "waiting"
+        const char* look = !reply || label.hangs   ? "waiting"
             : label.showsLoss                      ? "wrong"
             : label.mayBeStale                     ? "local"
             : reply->outcome == trace::Outcome::Ok ? "right"

@@ -240,7 +240,7 @@ private Q_SLOTS:
     {
         ui::test::SampleRun run(5);
         for (std::size_t i = 1; i <= 5; ++i) {
-            run.at(Time(i <= 3 ? 1'000 : 1'000 * i));
+            run.waitUntil(static_cast<std::int64_t>(std::max<std::size_t>(i, 3)));
             run.fault(i, raft::trace::fault::StallDisk{NodeId::numbered(i)});
         }
         const Layout layout = layOut(read(run.store()), measures, {1000, 200}, wholeRun(Time(1'000'000)), Time(1'000'000), 0);

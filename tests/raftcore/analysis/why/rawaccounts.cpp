@@ -11,6 +11,7 @@
 namespace rawaccounts {
 
 using namespace raft::trace;
+using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using index::Wait;
 
@@ -25,7 +26,8 @@ template <class... Kind>
 bool hasFault(const ClusterState& state, const NodeId& node = {})
 {
     return std::ranges::any_of(state.faults, [&](const ActiveFault& each) {
-        return (std::holds_alternative<Kind>(each.fault) || ...) && (node.isEmpty() || targetOf(each.fault) == node);
+        return (std::holds_alternative<Kind>(each.fault) || ...)
+            && (node.isEmpty() || targetOf(each.fault) == node);
     });
 }
 
@@ -37,18 +39,22 @@ bool works(const ClusterState& state, const NodeId& id)
 
 bool areLinked(const ClusterState& state, const NodeId& one, const NodeId& other)
 {
-    return works(state, one) && works(state, other) && (one == other || (!state.isCut(one, other) && !state.isCut(other, one)));
+    return works(state, one) && works(state, other)
+        && (one == other || (!state.isCut(one, other) && !state.isCut(other, one)));
 }
 
 bool isMajority(const Configuration& members, const std::function<bool(const NodeId&)>& counts)
 {
-    const auto of = [&](const std::vector<NodeId>& voters) { return voters.empty() || 2 * std::ranges::count_if(voters, counts) > std::ssize(voters); };
+    const auto of = [&](const std::vector<NodeId>& voters) {
+        return voters.empty() || 2 * std::ranges::count_if(voters, counts) > std::ssize(voters);
+    };
     return !members.voters.empty() && of(members.voters) && of(members.outgoing);
 }
 
 bool reachesMajority(const ClusterState& state, const NodeState& node)
 {
-    return isMajority(node.configuration, [&](const NodeId& other) { return areLinked(state, node.id, other); });
+    return isMajority(node.configuration,
+                      [&](const NodeId& other) { return areLinked(state, node.id, other); });
 }
 
 // Whether a node's log equals the leader's before the leader's first entry that is its own and not committed.
@@ -64,24 +70,36 @@ QString checkUnderLeader(const Wait& wait, const ClusterState& state)
 {
     const NodeState& leader = *state.node(wait.node);
     if (!works(state, leader.id) || leader.role != Role::Leader || !reachesMajority(state, leader))
-        return "it has no leader with a majority";
+        return u"it has no leader with a majority"_s;
     const bool hasTransfer = leader.transfer && leader.transfer->isUnderWay();
     if (wait.kind == Wait::Kind::Transfer || hasTransfer)
-        return unless(wait.kind == Wait::Kind::Transfer && hasTransfer && leader.transfer->to == wait.peer, "the transfer differs");
-    const auto isReady = [&](const NodeId& id) { return areLinked(state, leader.id, id) && isReadyFor(leader, *state.node(id)); };
+        return unless(wait.kind == Wait::Kind::Transfer && hasTransfer && leader.transfer->to == wait.peer,
+                      "the transfer differs");
+    const auto isReady = [&](const NodeId& id) {
+        return areLinked(state, leader.id, id) && isReadyFor(leader, *state.node(id));
+    };
     if (wait.kind == Wait::Kind::Repair) {
-        const auto isOfUse = [&](const NodeId& id) { return isReady(id) && state.node(id)->currentTerm <= leader.currentTerm && !state.node(id)->hasLostDisk(); };
+        const auto isOfUse = [&](const NodeId& id) {
+            return isReady(id) && state.node(id)->currentTerm <= leader.currentTerm
+                && !state.node(id)->hasLostDisk();
+        };
         const bool hasOtherObstacles = hasFault<fault::PacketRule, fault::Hold, fault::StallDisk>(state);
-        return unless(!isReadyFor(leader, *state.node(wait.peer)) && (hasOtherObstacles || !isMajority(leader.configuration, isOfUse)),
+        return unless(!isReadyFor(leader, *state.node(wait.peer))
+                          && (hasOtherObstacles || !isMajority(leader.configuration, isOfUse)),
                       "no needed follower lacks entries");
     }
     if (!wait.peer.isEmpty())
-        return unless(std::ranges::count(state.requests, wait.peer, &PendingRequest::node) > 0, "no request waits there");
-    if (!std::ranges::all_of(wait.disks, [&](const NodeId& id) { return hasFault<fault::SlowDisk>(state, id); }))
-        return "it names a disk that is not slow";
-    if (!wait.links.empty() && std::ranges::all_of(state.faults, [](const ActiveFault& each) { return targetOf(each.fault).has_value(); }))
-        return "it names links that have no fault";
-    return unless(leader.log.lastIndex() > leader.commitIndex && isMajority(leader.configuration, isReady), "no entry waits, or logs need repair");
+        return unless(std::ranges::count(state.requests, wait.peer, &PendingRequest::node) > 0,
+                      "no request waits there");
+    if (!std::ranges::all_of(wait.disks,
+                             [&](const NodeId& id) { return hasFault<fault::SlowDisk>(state, id); }))
+        return u"it names a disk that is not slow"_s;
+    if (!wait.links.empty() && std::ranges::all_of(state.faults, [](const ActiveFault& each) {
+            return targetOf(each.fault).has_value();
+        }))
+        return u"it names links that have no fault"_s;
+    return unless(leader.log.lastIndex() > leader.commitIndex && isMajority(leader.configuration, isReady),
+                  "no entry waits, or logs need repair");
 }
 
 } // namespace
@@ -96,28 +114,35 @@ Run::Run(std::shared_ptr<const TraceStore> store, std::uint64_t upTo)
     Index highest;
     m_store->forEach(1, std::min(upTo, m_store->size()), [&](const Event& event) {
         m_end = event.t;
-        visitSealed(Overloaded{[&](const CommitAdvanced& commit) {
-                                   if (std::exchange(highest, std::max(highest, commit.to)) < commit.to)
-                                       m_commits.push_back(event.t);
-                               },
-                               [&](const Requested& request) {
-                                   ++m_requests;
-                                   sent.try_emplace({request.client, request.serial}, Reply{.sent = event.t, .isWrite = request.op == ClientOp::Append});
-                                   waiting.emplace(request.client, request.serial);
-                               },
-                               [&](const Responded& response) {
-                                   Reply& reply = m_replies.emplace_back(sent[{response.client, response.serial}]);
-                                   reply.at = event.t;
-                                   reply.isAccepted = response.outcome == Outcome::Ok;
-                                   m_firstReplies += waiting.erase({response.client, response.serial});
-                               },
-                               [&](const Violated& violated) { m_isSafe = m_isSafe && violated.property == Property::Liveness; },
-                               [&](const auto& body) {
-                                   using Body = std::decay_t<decltype(body)>;
-                                   if constexpr (AlternativeOf<Body, std::variant<RoleChanged, VoteDecided, CommandGiven, TransferChanged, TermChanged>>)
-                                       m_events.push_back(event);
-                               }},
-                    event.body);
+        visitSealed(
+            Overloaded{[&](const CommitAdvanced& commit) {
+                           if (std::exchange(highest, std::max(highest, commit.to)) < commit.to)
+                               m_commits.push_back(event.t);
+                       },
+                       [&](const Requested& request) {
+                           ++m_requests;
+                           sent.try_emplace(
+                               {request.client, request.serial},
+                               Reply{.sent = event.t, .isWrite = request.op == ClientOp::Append});
+                           waiting.emplace(request.client, request.serial);
+                       },
+                       [&](const Responded& response) {
+                           Reply& reply = m_replies.emplace_back(sent[{response.client, response.serial}]);
+                           reply.at = event.t;
+                           reply.isAccepted = response.outcome == Outcome::Ok;
+                           m_firstReplies += waiting.erase({response.client, response.serial});
+                       },
+                       [&](const Violated& violated) {
+                           m_isSafe = m_isSafe && violated.property == Property::Liveness;
+                       },
+                       [&](const auto& body) {
+                           using Body = std::decay_t<decltype(body)>;
+                           if constexpr (AlternativeOf<Body,
+                                                       std::variant<RoleChanged, VoteDecided, CommandGiven,
+                                                                    TransferChanged, TermChanged>>)
+                               m_events.push_back(event);
+                       }},
+            event.body);
         return true;
     });
 }
@@ -135,11 +160,15 @@ QString Run::checkOutage(Time from, std::optional<Time> until) const
 {
     const auto next = std::ranges::upper_bound(m_commits, from);
     if (next != m_commits.end() && *next < until.value_or(m_end))
-        return "it has a commit";
+        return u"it has a commit"_s;
     if (!until || (next != m_commits.end() && *next == *until))
         return {};
     const ClusterState& state = m_history.stateAt(*until);
-    return unless(std::ranges::any_of(state.nodes, [&](const NodeState& node) { return node.role == Role::Leader && reachesMajority(state, node); }) || !m_isSafe,
+    return unless(std::ranges::any_of(state.nodes,
+                                      [&](const NodeState& node) {
+                                          return node.role == Role::Leader && reachesMajority(state, node);
+                                      })
+                      || !m_isSafe,
                   "it ends without a commit or a leader");
 }
 
@@ -156,7 +185,9 @@ QString Run::checkNoOutageIsMissed(const index::Outages& outages, Duration betwe
     Time covered = m_commits.front();
     for (const auto& [from, to] : explained) {
         if (from - covered > betweenWrites + m_longestTimeout)
-            return QStringLiteral("nothing is committed from %1 to %2").arg(covered.count()).arg(from.count());
+            return QStringLiteral("nothing is committed from %1 to %2")
+                .arg(covered.count())
+                .arg(from.count());
         covered = std::max(covered, to);
     }
     return {};
@@ -176,33 +207,52 @@ QString Run::checkNoMajority(const index::Phase& phase, const ClusterState& stat
     const Index before = History(fork.lab->trace()).stateAt(fork.lab->now()).highestCommit;
     (void)fork.lab->give(cluster::command::AppendStream{{}, "check", 20});
     fork.lab->runUntil(state.t + 3s);
-    return unless(History(fork.lab->trace()).stateAt(fork.lab->now()).highestCommit == before, "the cluster recovers by itself");
+    return unless(History(fork.lab->trace()).stateAt(fork.lab->now()).highestCommit == before,
+                  "the cluster recovers by itself");
 }
 
 QString Run::checkTimeout(const index::Phase& phase, const ClusterState& state) const
 {
-    if (std::ranges::none_of(state.nodes, [&](const NodeState& node) { return reachesMajority(state, node); }))
-        return "nobody reaches a majority";
-    const bool hasCandidacy = has<VoteDecided>(phase.from + 1us, phase.until - 1us, [&](const NodeId& node, const VoteDecided& vote) {
-        return !vote.pre && vote.candidate == node && vote.term > phase.wait.term && reachesMajority(state, *state.node(node));
-    });
+    if (std::ranges::none_of(state.nodes,
+                             [&](const NodeState& node) { return reachesMajority(state, node); }))
+        return u"nobody reaches a majority"_s;
+    const bool hasCandidacy = has<VoteDecided>(
+        phase.from + 1us, phase.until - 1us, [&](const NodeId& node, const VoteDecided& vote) {
+            return !vote.pre && vote.candidate == node && vote.term > phase.wait.term
+                && reachesMajority(state, *state.node(node));
+        });
     if (hasCandidacy && !hasFault<fault::PacketRule, fault::Hold>(state))
-        return "a term begins in it";
-    if (const NodeId& leader = phase.wait.node; !leader.isEmpty() && m_history.stateAt(phase.until - 1us).node(leader)->role != Role::Leader)
-        return "no leader holds the timers back";
-    return unless(phase.timedOut.isEmpty() || has<VoteDecided>(phase.until, phase.until, [&](const NodeId& node, const VoteDecided& vote) { return node == phase.timedOut && vote.candidate == node; }),
+        return u"a term begins in it"_s;
+    if (const NodeId& leader = phase.wait.node;
+        !leader.isEmpty() && m_history.stateAt(phase.until - 1us).node(leader)->role != Role::Leader)
+        return u"no leader holds the timers back"_s;
+    return unless(phase.timedOut.isEmpty()
+                      || has<VoteDecided>(phase.until, phase.until,
+                                          [&](const NodeId& node, const VoteDecided& vote) {
+                                              return node == phase.timedOut && vote.candidate == node;
+                                          }),
                   "that node did not time out then");
 }
 
 QString Run::checkElection(const index::Phase& phase) const
 {
     const Term term = phase.wait.term;
-    if (!has<VoteDecided>({}, phase.from, [&](const NodeId& node, const VoteDecided& vote) { return vote.candidate == node && vote.term == term; }))
-        return "nobody has asked for this term";
-    const auto wins = [&](const NodeId& node, const RoleChanged& role) { return role.to == Role::Leader && role.term == term && (phase.winner.isEmpty() || node == phase.winner); };
-    if (has<RoleChanged>({}, phase.until - 1us, wins) || has<RoleChanged>(phase.until, phase.until, wins) == phase.winner.isEmpty())
-        return "the winner differs";
-    return unless(phase.wait.peer.isEmpty() || has<VoteDecided>({}, phase.until, [&](const NodeId& node, const VoteDecided& vote) { return node == phase.wait.peer && vote.pre && !vote.granted; }),
+    if (!has<VoteDecided>({}, phase.from, [&](const NodeId& node, const VoteDecided& vote) {
+            return vote.candidate == node && vote.term == term;
+        }))
+        return u"nobody has asked for this term"_s;
+    const auto wins = [&](const NodeId& node, const RoleChanged& role) {
+        return role.to == Role::Leader && role.term == term
+            && (phase.winner.isEmpty() || node == phase.winner);
+    };
+    if (has<RoleChanged>({}, phase.until - 1us, wins)
+        || has<RoleChanged>(phase.until, phase.until, wins) == phase.winner.isEmpty())
+        return u"the winner differs"_s;
+    return unless(phase.wait.peer.isEmpty()
+                      || has<VoteDecided>({}, phase.until,
+                                          [&](const NodeId& node, const VoteDecided& vote) {
+                                              return node == phase.wait.peer && vote.pre && !vote.granted;
+                                          }),
                   "that node denied no pre-vote");
 }
 
@@ -211,7 +261,8 @@ QString Run::checkPhase(const index::Phase& phase) const
     if (!m_isSafe)
         return {};
     // The details of a phase are those of its end.
-    const ClusterState state = m_history.stateAt(phase.wait.kind == Wait::Kind::Repair ? phase.until - 1us : phase.from + phase.length() / 2);
+    const ClusterState state = m_history.stateAt(
+        phase.wait.kind == Wait::Kind::Repair ? phase.until - 1us : phase.from + phase.length() / 2);
     if (state.rules().hasChanges() || !state.rules().isOn(Rule::StrictMajority))
         return {};
     switch (phase.wait.kind) {
@@ -235,30 +286,45 @@ QString Run::checkLoss(const index::LeaderLoss& loss) const
     const ClusterState& state = m_history.stateAt(loss.at);
     const NodeState& leader = *state.node(loss.leader);
     const auto stepsDownFor = [&]<class Reason>() {
-        return has<RoleChanged>(loss.at, loss.at, [&](const NodeId& node, const RoleChanged& role) { return node == leader.id && std::holds_alternative<Reason>(role.why); });
+        return has<RoleChanged>(loss.at, loss.at, [&](const NodeId& node, const RoleChanged& role) {
+            return node == leader.id && std::holds_alternative<Reason>(role.why);
+        });
     };
-    const bool hasLinks = isMajority(leader.configuration, [&](const NodeId& id) { return id == leader.id || (!state.isCut(leader.id, id) && !state.isCut(id, leader.id)); });
+    const bool hasLinks = isMajority(leader.configuration, [&](const NodeId& id) {
+        return id == leader.id || (!state.isCut(leader.id, id) && !state.isCut(id, leader.id));
+    });
     switch (loss.how) {
     case Crashed:
         return unless(!leader.up, "the leader is up");
     case Paused:
         return unless(leader.paused, "the leader is not paused");
     case CutOff:
-        return unless(!hasLinks || hasFault<fault::PacketRule, fault::Hold>(state), "the leader has its links");
+        return unless(!hasLinks || hasFault<fault::PacketRule, fault::Hold>(state),
+                      "the leader has its links");
     case LostVoters:
-        return unless(hasLinks && works(state, leader.id) && leader.role == Role::Leader, "the leader itself is the trouble");
+        return unless(hasLinks && works(state, leader.id) && leader.role == Role::Leader,
+                      "the leader itself is the trouble");
     case SteppedDown:
         return unless(stepsDownFor.operator()<why::QuorumLost>(), "the leader did not step down");
     case Removed:
-        return unless(leader.role != Role::Leader && !leader.configuration.isVoter(leader.id), "the leader was not removed");
+        return unless(leader.role != Role::Leader && !leader.configuration.isVoter(leader.id),
+                      "the leader was not removed");
     case HandedOver:
-        return unless(has<TransferChanged>({}, loss.at, [&](const NodeId& node, const TransferChanged& each) { return node == leader.id && each.to == loss.by; }), "there was no transfer");
+        return unless(has<TransferChanged>({}, loss.at,
+                                           [&](const NodeId& node, const TransferChanged& each) {
+                                               return node == leader.id && each.to == loss.by;
+                                           }),
+                      "there was no transfer");
     case Deposed:
         break;
     }
-    return unless(loss.higherTerm > loss.term && has<VoteDecided>({}, loss.at, [&](const NodeId& node, const VoteDecided& vote) {
-                      return node == loss.by && vote.candidate == node && !vote.pre && vote.term == loss.higherTerm;
-                  }), "that node did not begin a higher term");
+    return unless(loss.higherTerm > loss.term
+                      && has<VoteDecided>({}, loss.at,
+                                          [&](const NodeId& node, const VoteDecided& vote) {
+                                              return node == loss.by && vote.candidate == node && !vote.pre
+                                                  && vote.term == loss.higherTerm;
+                                          }),
+                  "that node did not begin a higher term");
 }
 
 QString Run::checkRow(const index::Cost& row, bool isLast) const
@@ -266,11 +332,14 @@ QString Run::checkRow(const index::Cost& row, bool isLast) const
     // No usual way is longer than this, so only so many requests can have been caught.
     const Duration reach = 2 * m_longestTimeout;
     const auto failuresSent = [&](Time from, Time to) {
-        return std::ranges::count_if(m_replies, [&](const Reply& each) { return !each.isAccepted && each.sent >= from && each.sent < to; });
+        return std::ranges::count_if(m_replies, [&](const Reply& each) {
+            return !each.isAccepted && each.sent >= from && each.sent < to;
+        });
     };
     const Time until = isLast ? Time::max() : row.until;
-    if (std::cmp_less(row.failed, failuresSent(row.from, isLast ? until : until - reach)) || std::cmp_greater(row.failed, failuresSent(row.from - reach, until)))
-        return "its failed requests differ";
+    if (std::cmp_less(row.failed, failuresSent(row.from, isLast ? until : until - reach))
+        || std::cmp_greater(row.failed, failuresSent(row.from - reach, until)))
+        return u"its failed requests differ"_s;
     const Time active = row.lasted && !row.isActive ? std::min(until, row.from + *row.lasted) : until;
     std::vector<Duration> writes;
     for (const Reply& each : m_replies) {
@@ -282,30 +351,36 @@ QString Run::checkRow(const index::Cost& row, bool isLast) const
         return unless(writes.empty() && !row.medianWrite, "it has writes, or a median without writes");
     const Duration median = writes[(writes.size() - 1) / 2];
     constexpr int precision = 32; // of index::Durations
-    return unless(row.writes == writes.size() && std::chrono::abs(*row.medianWrite - median) <= median / precision, "its median differs");
+    return unless(row.writes == writes.size()
+                      && std::chrono::abs(*row.medianWrite - median) <= median / precision,
+                  "its median differs");
 }
 
 QString Run::checkSums(const index::Costs& rows) const
 {
-    static const QRegularExpression isAction(R"re("do":"(kill|kill-leader|pause-node|inflict|transfer|time-out|add|change-members|tune|rule)"|"do":"(cut|hold)-link"(?!.*"on":false))re");
+    static const QRegularExpression isAction(QStringLiteral(
+        R"re("do":"(kill|kill-leader|pause-node|inflict|transfer|time-out|add|change-members|tune|rule)"|"do":"(cut|hold)-link"(?!.*"on":false))re"));
     std::set<Time> instants, beginnings;
     for (const Event& event : m_events) {
-        if (const auto* given = std::get_if<CommandGiven>(&event.body); given != nullptr && QString::fromStdString(given->command).contains(isAction))
+        if (const auto* given = std::get_if<CommandGiven>(&event.body);
+            given != nullptr && QString::fromStdString(given->command).contains(isAction))
             instants.insert(event.t);
     }
     std::uint64_t failed = 0, unanswered = 0;
     Time covered{};
     for (const index::Cost& row : rows) {
         if (std::exchange(covered, row.until) != row.from)
-            return "the rows leave a gap";
+            return u"the rows leave a gap"_s;
         if (row.action > 0)
             beginnings.insert(row.from);
         failed += row.failed;
         unanswered += row.unanswered;
     }
     if (covered < m_end || beginnings != instants || rows.size() != instants.size() + 1)
-        return "the rows are not those of the commands";
-    return unless(std::cmp_equal(failed, std::ranges::count(m_replies, false, &Reply::isAccepted)) && unanswered == m_requests - m_firstReplies, "the requests do not add up");
+        return u"the rows are not those of the commands"_s;
+    return unless(std::cmp_equal(failed, std::ranges::count(m_replies, false, &Reply::isAccepted))
+                      && unanswered == m_requests - m_firstReplies,
+                  "the requests do not add up");
 }
 
 } // namespace rawaccounts
