@@ -25,10 +25,7 @@ std::span<const Outage> overlapping(const Outages& outages, Time from, Time to)
 
 bool Wait::isSame(const Wait& other) const
 {
-    if (kind != other.kind || term != other.term)
-        return false;
-    return kind == Kind::Election || kind == Kind::Timeout || kind == Kind::Repair
-        || std::tie(peer, disks, links) == std::tie(other.peer, other.disks, other.links);
+    return kind == other.kind && term == other.term && (kind != Kind::Transfer || peer == other.peer);
 }
 
 std::string_view toString(Wait::Kind kind)

@@ -36,6 +36,7 @@ struct Wait {
     // The target of a transfer, a follower that lacks entries, or the latest voter that denied a pre-vote although
     // the candidate's log was good enough.
     NodeId peer{};
+    Time timedOut{}; // when the candidate or the leader last did
     std::vector<NodeId> disks{},
         links{}; // The commit needs one of these nodes, and a fault slows its disk or link.
 

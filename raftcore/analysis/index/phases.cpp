@@ -7,6 +7,21 @@ namespace raft::index {
 
 namespace {
 
+// A commit names all that has held it up. Any other wait is told as it was in the end.
+Wait continued(const Wait& earlier, Wait later)
+{
+    const auto add = [](std::vector<NodeId>& all, const std::vector<NodeId>& more) {
+        all.insert(all.end(), more.begin(), more.end());
+        std::ranges::sort(all);
+        all.erase(std::unique(all.begin(), all.end()), all.end());
+    };
+    add(later.disks, earlier.disks);
+    add(later.links, earlier.links);
+    if (later.kind == Wait::Kind::Commit && earlier.peer.isEmpty())
+        later.peer = {};
+    return later;
+}
+
 void addOutcome(Phase& phase, const Timeline& timeline)
 {
     const std::vector<ElectionMark>& marks = timeline.elections();
@@ -60,11 +75,11 @@ Phases phasesOf(const Timeline& timeline, const Outage& outage, Time now)
         if (phases.empty() || !phases.back().wait.isSame(*wait))
             phases.push_back({.from = std::max(wait->from, outage.from)});
         Phase& phase = phases.back();
-        phase.wait = *wait;
+        phase.wait = phase.wait.isSame(*wait) ? continued(phase.wait, *wait) : *wait;
         phase.until = isFollowed ? next->from : end;
         phase.isOpen = !isOver && (!isFollowed || wait->isSame(*next));
         if (isFollowed && wait->kind == Wait::Kind::Timeout && next->kind != Wait::Kind::NoMajority)
-            phase.timedOut = next->term > wait->term ? next->node : NodeId();
+            phase.timedOut = next->timedOut == next->from ? next->node : NodeId();
     }
     addOutcomes(phases, timeline);
     return phases;

@@ -43,27 +43,53 @@ void WaitWatch::take(const Event& event)
         m_canLead.clear();
     if (type.is<TermChanged, RoleChanged>())
         m_quorum.reset();
-    if (type.is<Stopped, RoleChanged>())
+    if (type.is<Stopped, RoleChanged>()) {
         m_transfers.erase(event.node);
-
-    if (const auto* role = std::get_if<RoleChanged>(&event.body); role != nullptr && !event.node.isEmpty()) {
-        if (role->from == Role::Learner || role->to == Role::Learner)
-            forgetLinks();
-        if (role->to == Role::Leader)
-            m_offices[event.node] = {node(event.node).endOfLog};
-        else if (role->from == Role::Leader)
-            m_offices[event.node].resigned = resignationFor(role->why);
+        m_campaigns.erase(event.node);
+    }
+    if (event.node.isEmpty())
+        return;
+    if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+        takeRole(event.node, *role, event.t);
+    } else if (const auto* vote = std::get_if<VoteDecided>(&event.body)) {
+        takeVote(event.node, *vote, event.t);
     } else if (const auto* transfer = std::get_if<TransferChanged>(&event.body)) {
         if (transfer->what == TransferChanged::What::Begun)
             m_transfers[event.node] = transfer->to;
         else if (transfer->what == TransferChanged::What::GivenUp)
             m_transfers.erase(event.node);
-    } else if (const auto* vote = std::get_if<VoteDecided>(&event.body)) {
-        const bool isForLeader = std::holds_alternative<why::LeaderAlive>(vote->why)
-            || std::holds_alternative<why::Started>(vote->why);
-        if (m_election && vote->pre && !vote->granted && isForLeader && vote->term == m_election->term)
-            m_election->peer = event.node;
     }
+}
+
+void WaitWatch::takeRole(const NodeId& id, const RoleChanged& role, Time now)
+{
+    if (role.from == Role::Learner || role.to == Role::Learner)
+        forgetLinks();
+    if (role.to == Role::Leader) {
+        m_inherited[role.term] = node(id).endOfLog;
+        m_resigned.erase(id);
+    } else if (role.from == Role::Leader) {
+        m_resigned[id] = resignationFor(role.why);
+    }
+    if (role.to == Role::Candidate)
+        m_campaigns[id] = {role.term, false};
+    else if (role.to == Role::PreCandidate)
+        m_campaigns[id] = {role.term.next(), true};
+    if (m_campaigns.contains(id))
+        m_timeouts[id] = now;
+}
+
+void WaitWatch::takeVote(const NodeId& voter, const VoteDecided& vote, Time now)
+{
+    if (vote.candidate == voter
+        && m_campaigns.contains(voter)) { // A candidate that times out keeps its role.
+        m_campaigns[voter] = {vote.term, vote.pre};
+        m_timeouts[voter] = now;
+    }
+    const bool isForLeader =
+        std::holds_alternative<why::LeaderAlive>(vote.why) || std::holds_alternative<why::Started>(vote.why);
+    if (m_election && vote.pre && !vote.granted && isForLeader && vote.term == m_election->term)
+        m_election->peer = voter;
 }
 
 const Judge& WaitWatch::judge()
@@ -140,11 +166,23 @@ const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
     return quorum;
 }
 
+// By Log Matching, a log that has an entry of a term also has all that the leader of that term had before.
+bool WaitWatch::contains(EndOfLog log, EndOfLog entry) const
+{
+    while (log.first > entry.first) {
+        const auto earlier = m_inherited.find(log.first);
+        if (earlier == m_inherited.end() || earlier->second.first >= log.first)
+            return entry.second.isZero();
+        log = earlier->second;
+    }
+    return log >= entry;
+}
+
 Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
 {
     m_election.reset();
     const Node own = node(leader);
-    Wait wait{.kind = Wait::Kind::Commit, .term = own.term, .node = leader};
+    Wait wait{.kind = Wait::Kind::Commit, .term = own.term, .node = leader, .timedOut = m_timeouts[leader]};
     if (const auto transfer = m_transfers.find(leader); transfer != m_transfers.end()) {
         wait.kind = Wait::Kind::Transfer;
         wait.peer = transfer->second;
@@ -155,17 +193,17 @@ Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
         return wait;
     }
 
-    // By Log Matching, the end of a follower's log tells whether it has everything before the entry that waits.
+    // A follower is ready if it has everything before the entry that waits.
     const Quorum& quorum = quorumOf(leader);
-    const Index previous = own.oldestUncommitted->index.previous();
-    const auto [inheritedTerm, inherited] = m_offices[leader].inherited;
-    const Term previousTerm = previous <= inherited ? inheritedTerm : own.term;
+    const Index before = own.oldestUncommitted->index.previous();
+    const EndOfLog inherited = m_inherited[own.term];
+    const EndOfLog previous = before > inherited.second ? EndOfLog(own.term, before) : inherited;
     std::vector<NodeId> ready;
     std::optional<std::pair<Term, Index>> nearest;
     NodeId behind;
     for (const NodeId& voter : quorum.voters) {
         const std::pair<Term, Index> end = node(voter).endOfLog;
-        if (end.second >= previous && (end.first == previousTerm || end.first == own.term)) {
+        if (contains(end, previous)) {
             ready.push_back(voter);
         } else if (end > nearest) {
             nearest = end;
@@ -200,13 +238,10 @@ bool WaitWatch::canLead(const NodeId& id)
 Wait WaitWatch::latestCampaign(Term after)
 {
     Wait latest{.kind = Wait::Kind::Election, .term = after};
-    for (const NodeLife& life : m_timeline->nodes()) {
-        const Span& now = life.spans.back();
-        if (now.standing == Standing::PreCandidate && now.term.next() > latest.term && canLead(life.id))
-            latest = {.kind = latest.kind, .term = now.term.next(), .node = life.id};
-        else if (now.standing == Standing::Candidate && now.term > latest.term
-                 && takesPartInElections(life.id))
-            latest = {.kind = latest.kind, .term = now.term, .node = life.id};
+    for (const auto& [id, campaign] : m_campaigns) {
+        if (campaign.term > latest.term && judge().acknowledges(id, id).isInTouch()
+            && (campaign.isPreVote ? canLead(id) : takesPartInElections(id)))
+            latest = {.kind = latest.kind, .term = campaign.term, .node = id, .timedOut = m_timeouts[id]};
     }
     return latest;
 }
@@ -262,7 +297,7 @@ LeaderLoss WaitWatch::lossOf(const NodeId& leader, Term term)
     } else if (const auto transfer = m_transfers.find(leader); transfer != m_transfers.end()) {
         loss.how = How::HandedOver;
         loss.by = transfer->second;
-    } else if (const std::optional<How> resigned = m_offices[leader].resigned) {
+    } else if (const std::optional<How> resigned = m_resigned[leader]) {
         loss.how = *resigned;
     } else if (own.term > term || isEnough(wouldAcknowledge)) {
         loss.how = How::Deposed;

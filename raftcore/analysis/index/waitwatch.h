@@ -47,11 +47,15 @@ private:
         NodeId leader;
         std::vector<NodeId> voters{}, slowDisks{}, slowLinks{};
     };
-    struct Office {                         // of a node's latest leadership
-        std::pair<Term, Index> inherited{}; // the end of its log when it was elected
-        std::optional<LeaderLoss::How> resigned{};
+    using EndOfLog = std::pair<Term, Index>;
+    struct Campaign {
+        Term term;
+        bool isPreVote = false;
     };
 
+    void takeRole(const NodeId& id, const RoleChanged& role, Time now);
+    void takeVote(const NodeId& voter, const VoteDecided& vote, Time now);
+    [[nodiscard]] bool contains(EndOfLog log, EndOfLog entry) const;
     const Judge& judge();
     const Quorum& quorumOf(const NodeId& leader);
     [[nodiscard]] bool canLead(const NodeId& id);
@@ -62,7 +66,10 @@ private:
     const Timeline* m_timeline;
     Cluster m_cluster;
     std::map<NodeId, NodeId> m_transfers; // the target of each leader
-    std::map<NodeId, Office> m_offices;
+    std::map<Term, EndOfLog> m_inherited; // by the leader of each term, when it was elected
+    std::map<NodeId, std::optional<LeaderLoss::How>> m_resigned; // from its latest leadership
+    std::map<NodeId, Campaign> m_campaigns;                      // of the candidates and pre-candidates
+    std::map<NodeId, Time> m_timeouts; // when each node last began a round of pre-votes or votes
     std::optional<Wait> m_election; // It lasts until a leader can commit, a term is won, or nobody can win.
 
     // These cache the judge's rulings.

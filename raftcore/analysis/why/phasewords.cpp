@@ -7,6 +7,7 @@
 #include "raftcore/analysis/why/faultwords.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
@@ -157,16 +158,17 @@ Text ofElections(const Timeline& timeline, const raft::index::Phases& phases)
 
 Words ofCommits(const raft::index::Phases& phases)
 {
-    const bool hasDisks =
-        std::ranges::any_of(phases, [](const Phase& each) { return !each.wait.disks.empty(); });
-    const bool hasLinks = std::ranges::any_of(phases, [](const Phase& each) {
-        return !each.wait.links.empty()
-            || (each.wait.kind == Wait::Kind::Commit && !each.wait.peer.isEmpty());
-    });
-    if (hasDisks == hasLinks)
+    std::set<NodeId> disks;
+    bool hasLinks = false;
+    for (const Phase& phase : phases) {
+        disks.insert(phase.wait.disks.begin(), phase.wait.disks.end());
+        hasLinks = hasLinks || !phase.wait.links.empty()
+            || (phase.wait.kind == Wait::Kind::Commit && !phase.wait.peer.isEmpty());
+    }
+    if (disks.empty() != hasLinks)
         return {Tr::tr("waiting for disks and links", "2 s …"), Tr::tr("disks and links", "a phase")};
-    return hasDisks ? Words{Tr::tr("waiting for disks", "2 s …"), Tr::tr("disks", "a phase")}
-                    : Words{Tr::tr("waiting for links", "2 s …"), Tr::tr("links", "a phase")};
+    return hasLinks ? Words{Tr::tr("waiting for links", "2 s …"), Tr::tr("links", "a phase")}
+                    : ofCommit({.disks = {disks.begin(), disks.end()}});
 }
 
 Words ofSeveral(const Timeline& timeline, const raft::index::Phases& phases, const Phase& longest)

@@ -88,18 +88,9 @@ QString checkUnderLeader(const Wait& wait, const ClusterState& state)
                           && (hasOtherObstacles || !isMajority(leader.configuration, isOfUse)),
                       "no needed follower lacks entries");
     }
-    if (!wait.peer.isEmpty())
-        return unless(std::ranges::count(state.requests, wait.peer, &PendingRequest::node) > 0,
-                      "no request waits there");
-    if (!std::ranges::all_of(wait.disks,
-                             [&](const NodeId& id) { return hasFault<fault::SlowDisk>(state, id); }))
-        return u"it names a disk that is not slow"_s;
-    if (!wait.links.empty() && std::ranges::all_of(state.faults, [](const ActiveFault& each) {
-            return targetOf(each.fault).has_value();
-        }))
-        return u"it names links that have no fault"_s;
-    return unless(leader.log.lastIndex() > leader.commitIndex && isMajority(leader.configuration, isReady),
-                  "no entry waits, or logs need repair");
+    if (leader.log.lastIndex() == leader.commitIndex || leader.log.lastTerm() != leader.currentTerm)
+        return unless(!state.requests.empty(), "no write waits");
+    return unless(wait.peer.isEmpty() && isMajority(leader.configuration, isReady), "logs need repair");
 }
 
 } // namespace
@@ -139,7 +130,7 @@ Run::Run(std::shared_ptr<const TraceStore> store, std::uint64_t upTo)
                            using Body = std::decay_t<decltype(body)>;
                            if constexpr (AlternativeOf<Body,
                                                        std::variant<RoleChanged, VoteDecided, CommandGiven,
-                                                                    TransferChanged, TermChanged>>)
+                                                                    TransferChanged, FaultBegan>>)
                                m_events.push_back(event);
                        }},
             event.body);
@@ -194,13 +185,15 @@ QString Run::checkNoOutageIsMissed(const index::Outages& outages, Duration betwe
 }
 
 // Left alone, the cluster never commits again, even if a client writes to every node. Entries that were on their way may.
-QString Run::checkNoMajority(const index::Phase& phase, const ClusterState& state) const
+QString Run::checkNoMajority(const ClusterState& state) const
 {
     const auto endsByItself = [](const ActiveFault& each) {
         const auto* rule = std::get_if<fault::PacketRule>(&each.fault);
         return each.until || each.repeat || (rule != nullptr && rule->count > 0);
     };
-    if (phase.length() < 2us || !state.repeating.empty() || std::ranges::any_of(state.faults, endsByItself))
+    // A node that has lost its disk is repaired by the others.
+    if (std::ranges::any_of(state.nodes, &NodeState::hasLostDisk) || !state.repeating.empty()
+        || std::ranges::any_of(state.faults, endsByItself))
         return {};
     const cluster::Rebuilt fork = cluster::rebuildLab(*m_store, state.n);
     fork.lab->runUntil(state.t + 1s);
@@ -216,13 +209,24 @@ QString Run::checkTimeout(const index::Phase& phase, const ClusterState& state) 
     if (std::ranges::none_of(state.nodes,
                              [&](const NodeState& node) { return reachesMajority(state, node); }))
         return u"nobody reaches a majority"_s;
-    const bool hasCandidacy = has<VoteDecided>(
-        phase.from + 1us, phase.until - 1us, [&](const NodeId& node, const VoteDecided& vote) {
-            return !vote.pre && vote.candidate == node && vote.term > phase.wait.term
-                && reachesMajority(state, *state.node(node));
-        });
-    if (hasCandidacy && !hasFault<fault::PacketRule, fault::Hold>(state))
-        return u"a term begins in it"_s;
+    const auto canCommit = [&](const NodeState& node) {
+        return node.role == Role::Leader && isMajority(node.configuration, [&](const NodeId& id) {
+                   return areLinked(state, node.id, id) && state.node(id)->currentTerm <= node.currentTerm
+                       && !state.node(id)->hasLostDisk();
+               });
+    };
+    const auto beginsTerm = [&](const Event& event) {
+        const auto* vote = std::get_if<VoteDecided>(&event.body);
+        if (vote == nullptr || event.t <= phase.from || event.t >= phase.until || vote->pre
+            || vote->candidate != event.node || vote->term <= phase.wait.term)
+            return false;
+        const ClusterState& then = m_history.stateAfter(event.n);
+        return reachesMajority(then, *then.node(event.node));
+    };
+    if (!hasFault<fault::PacketRule, fault::Hold, fault::StallDisk>(state)
+        && state.rules().isOn(Rule::StepDownOnHigherTerm)
+        && (std::ranges::any_of(state.nodes, canCommit) || std::ranges::any_of(m_events, beginsTerm)))
+        return u"it has a leader, or a term begins in it"_s;
     if (const NodeId& leader = phase.wait.node;
         !leader.isEmpty() && m_history.stateAt(phase.until - 1us).node(leader)->role != Role::Leader)
         return u"no leader holds the timers back"_s;
@@ -256,6 +260,26 @@ QString Run::checkElection(const index::Phase& phase) const
                   "that node denied no pre-vote");
 }
 
+// The disks and links that a commit names had a fault at some time of it.
+QString Run::checkNames(const index::Phase& phase) const
+{
+    const auto hadFault = [&](const std::function<bool(const Fault&)>& test) {
+        return std::ranges::any_of(m_history.stateAt(phase.from).faults, test, &ActiveFault::fault)
+            || has<FaultBegan>(phase.from, phase.until, [&](const NodeId& /*node*/, const FaultBegan& began) {
+                   return test(began.fault);
+               });
+    };
+    const auto wasSlow = [&](const NodeId& id) {
+        return hadFault([&](const Fault& what) {
+            return std::holds_alternative<fault::SlowDisk>(what) && targetOf(what) == id;
+        });
+    };
+    return unless(
+        std::ranges::all_of(phase.wait.disks, wasSlow)
+            && (phase.wait.links.empty() || hadFault([](const Fault& what) { return !targetOf(what); })),
+        "it names a disk or a link without a fault");
+}
+
 QString Run::checkPhase(const index::Phase& phase) const
 {
     if (!m_isSafe)
@@ -267,7 +291,7 @@ QString Run::checkPhase(const index::Phase& phase) const
         return {};
     switch (phase.wait.kind) {
     case Wait::Kind::NoMajority:
-        return checkNoMajority(phase, state);
+        return checkNoMajority(state);
     case Wait::Kind::Timeout:
         return checkTimeout(phase, state);
     case Wait::Kind::Election:
@@ -277,7 +301,8 @@ QString Run::checkPhase(const index::Phase& phase) const
     case Wait::Kind::Commit:
         break;
     }
-    return checkUnderLeader(phase.wait, state);
+    const QString mistake = checkUnderLeader(phase.wait, state);
+    return mistake.isEmpty() ? checkNames(phase) : mistake;
 }
 
 QString Run::checkLoss(const index::LeaderLoss& loss) const
@@ -286,8 +311,8 @@ QString Run::checkLoss(const index::LeaderLoss& loss) const
     const ClusterState& state = m_history.stateAt(loss.at);
     const NodeState& leader = *state.node(loss.leader);
     const auto stepsDownFor = [&]<class Reason>() {
-        return has<RoleChanged>(loss.at, loss.at, [&](const NodeId& node, const RoleChanged& role) {
-            return node == leader.id && std::holds_alternative<Reason>(role.why);
+        return has<RoleChanged>({}, loss.at, [&](const NodeId& node, const RoleChanged& role) {
+            return node == leader.id && role.term == loss.term && std::holds_alternative<Reason>(role.why);
         });
     };
     const bool hasLinks = isMajority(leader.configuration, [&](const NodeId& id) {

@@ -32,8 +32,9 @@ private:
     };
     template <class Body>
     bool has(Time from, Time to, const std::function<bool(const NodeId&, const Body&)>& test) const;
-    [[nodiscard]] QString checkNoMajority(const index::Phase& phase, const trace::ClusterState& state) const;
+    [[nodiscard]] QString checkNoMajority(const trace::ClusterState& state) const;
     [[nodiscard]] QString checkTimeout(const index::Phase& phase, const trace::ClusterState& state) const;
+    [[nodiscard]] QString checkNames(const index::Phase& phase) const;
     [[nodiscard]] QString checkElection(const index::Phase& phase) const;
 
     std::shared_ptr<const trace::TraceStore> m_store;
