@@ -10528,6 +10528,11 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
         <source>Costs</source>
         <translation>Kosten</translation>
     </message>
+    <message>
+        <source>%1 [cost most]</source>
+        <comment>a fault</comment>
+        <translation>%1 [am teuersten]</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -15952,9 +15957,8 @@ hat Index %1 und Term %2</translation>
         <translation>%1 stimmfähig</translation>
     </message>
     <message>
-        <source>%1 hang</source>
-        <comment>two or more requests</comment>
-        <translation>%1 hängen</translation>
+        <source>requests hang</source>
+        <translation>Anfragen hängen</translation>
     </message>
 </context>
 <context>
@@ -30476,11 +30480,6 @@ ab %2</translation>
         <source>an outage of %1</source>
         <translation>ein Ausfall von %1</translation>
     </message>
-    <message>
-        <source>%1 outages of %2 in all</source>
-        <comment>two or more</comment>
-        <translation>%1 Ausfälle von insgesamt %2</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln failed requests</source>
         <translation>
@@ -30538,10 +30537,6 @@ ab %2</translation>
     <message>
         <source>The leader %1 had too few working voters.</source>
         <translation>Der Leader %1 hatte zu wenige funktionierende Voter.</translation>
-    </message>
-    <message>
-        <source>%1 stepped down, because it heard no majority in time.</source>
-        <translation>%1 trat zurück, weil keine Mehrheit rechtzeitig antwortete.</translation>
     </message>
     <message>
         <source>The change removed the leader %1.</source>
@@ -30802,11 +30797,6 @@ ab %2</translation>
         <translation>Warten auf Platten und Verbindungen</translation>
     </message>
     <message>
-        <source>waiting for disks</source>
-        <comment>2 s …</comment>
-        <translation>Warten auf Platten</translation>
-    </message>
-    <message>
         <source>waiting for links</source>
         <comment>2 s …</comment>
         <translation>Warten auf Verbindungen</translation>
@@ -30857,6 +30847,49 @@ ab %2</translation>
     <message>
         <source>the longest part is at least a third shorter</source>
         <translation>ist der längste Teil mindestens ein Drittel kürzer</translation>
+    </message>
+    <message>
+        <source>%1 outages (%2 in total)</source>
+        <comment>two or more</comment>
+        <translation>%1 Ausfälle (insgesamt %2)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a fault; also: others</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 stepped down, because it heard from too few voters in time.</source>
+        <translation>%1 trat zurück, weil zu wenige Voter rechtzeitig antworteten.</translation>
+    </message>
+    <message>
+        <source>Then %1 won term %2.</source>
+        <translation>Dann gewann %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>without a quorum</source>
+        <comment>2 s …</comment>
+        <translation>ohne Quorum</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <comment>a phase</comment>
+        <translation>kein Quorum</translation>
+    </message>
+    <message>
+        <source>waiting for the slowed %1</source>
+        <comment>2 s …; nodes</comment>
+        <translation>Warten auf %1 (verlangsamt)</translation>
+    </message>
+    <message>
+        <source>slow node</source>
+        <comment>a phase</comment>
+        <translation>langsamer Knoten</translation>
+    </message>
+    <message>
+        <source>for the transfer to %1, which was given up</source>
+        <comment>2 s …</comment>
+        <translation>für die aufgegebene Übergabe an %1</translation>
     </message>
 </context>
 </TS>

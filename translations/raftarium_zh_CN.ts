@@ -10506,6 +10506,11 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <source>Costs</source>
         <translation>代价</translation>
     </message>
+    <message>
+        <source>%1 [cost most]</source>
+        <comment>a fault</comment>
+        <translation>%1 [代价最大]</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -15914,9 +15919,8 @@ index %1 and term %2</source>
         <translation>%1 可投票</translation>
     </message>
     <message>
-        <source>%1 hang</source>
-        <comment>two or more requests</comment>
-        <translation>%1 个挂起</translation>
+        <source>requests hang</source>
+        <translation>请求挂起</translation>
     </message>
 </context>
 <context>
@@ -30378,11 +30382,6 @@ since %2</source>
         <source>an outage of %1</source>
         <translation>一次 %1 的中断</translation>
     </message>
-    <message>
-        <source>%1 outages of %2 in all</source>
-        <comment>two or more</comment>
-        <translation>%1 次中断（共 %2）</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln failed requests</source>
         <translation>
@@ -30438,10 +30437,6 @@ since %2</source>
     <message>
         <source>The leader %1 had too few working voters.</source>
         <translation>领导者 %1 可用的投票者太少。</translation>
-    </message>
-    <message>
-        <source>%1 stepped down, because it heard no majority in time.</source>
-        <translation>%1 没有及时收到多数派的回复，因此退位。</translation>
     </message>
     <message>
         <source>The change removed the leader %1.</source>
@@ -30700,11 +30695,6 @@ since %2</source>
         <translation>等待磁盘和链路</translation>
     </message>
     <message>
-        <source>waiting for disks</source>
-        <comment>2 s …</comment>
-        <translation>等待磁盘</translation>
-    </message>
-    <message>
         <source>waiting for links</source>
         <comment>2 s …</comment>
         <translation>等待链路</translation>
@@ -30755,6 +30745,49 @@ since %2</source>
     <message>
         <source>the longest part is at least a third shorter</source>
         <translation>最长的一段至少缩短三分之一</translation>
+    </message>
+    <message>
+        <source>%1 outages (%2 in total)</source>
+        <comment>two or more</comment>
+        <translation>%1 次中断（共 %2）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a fault; also: others</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 stepped down, because it heard from too few voters in time.</source>
+        <translation>%1 及时收到的投票者回复太少，因此退位。</translation>
+    </message>
+    <message>
+        <source>Then %1 won term %2.</source>
+        <translation>随后 %1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>without a quorum</source>
+        <comment>2 s …</comment>
+        <translation>没有法定人数</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <comment>a phase</comment>
+        <translation>无法定人数</translation>
+    </message>
+    <message>
+        <source>waiting for the slowed %1</source>
+        <comment>2 s …; nodes</comment>
+        <translation>等待被拖慢的 %1</translation>
+    </message>
+    <message>
+        <source>slow node</source>
+        <comment>a phase</comment>
+        <translation>慢节点</translation>
+    </message>
+    <message>
+        <source>for the transfer to %1, which was given up</source>
+        <comment>2 s …</comment>
+        <translation>用于向 %1 转移领导权，最终放弃</translation>
     </message>
 </context>
 </TS>

@@ -169,8 +169,12 @@ QStringList costLines(const raft::index::RunIndex& run, raft::Time now, std::siz
         std::ranges::sort(listed, {}, &Cost::action);
     }
     std::vector<CostLine> table{ui::why::titlesOfCosts()};
-    for (const Cost& cost : listed)
-        table.push_back(ui::why::lineOf(run.timeline(), cost));
+    const Cost* highest = all.size() > 2 ? highestOf(all) : nullptr;
+    for (const Cost& cost : listed) {
+        Text& name = table.emplace_back(ui::why::lineOf(run.timeline(), cost)).cells[CostLine::Name];
+        if (highest != nullptr && highest->action == cost.action)
+            name = Text(CostsTr::tr("%1 [cost most]", "a fault").toStdString()).arg(name);
+    }
     if (!left.empty())
         table.emplace_back(ui::why::totalOf(left)).cells[CostLine::Name] =
             Text(CostsTr::tr("%Ln more actions", nullptr, static_cast<int>(left.size())).toStdString());

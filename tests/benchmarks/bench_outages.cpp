@@ -14,8 +14,9 @@ int main()
     double shorter = 0;
     for (const auto length : {100s, 400s, 1'600s}) {
         cluster::LabOptions options;
-        options.schedule = {{100ms, cluster::command::AppendStream{{}, "stream", 20}, {}},
-                            {1s, cluster::command::Inflict{trace::fault::Down{NodeId("leader")}, 200ms, 500ms}, {}}};
+        options.schedule = {
+            {100ms, cluster::command::AppendStream{{}, "stream", 20}, {}},
+            {1s, cluster::command::Inflict{trace::fault::Down{NodeId("leader")}, 200ms, 500ms}, {}}};
         cluster::Lab lab(options);
         lab.runUntil(length);
         const auto start = std::chrono::steady_clock::now();
@@ -27,8 +28,10 @@ int main()
             letters += ui::why::outageSentence(timeline, outage, length).toStdString().size();
         for (const index::Cost& cost : costsAt(timeline, indexer.index().size(), length))
             letters += ui::why::costSentence(timeline, cost).toStdString().size();
-        const double took = std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count();
-        std::cout << length.count() << " s: " << timeline.outages().size() << " outages, " << letters << " letters, " << took << " ms";
+        const double took =
+            std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count();
+        std::cout << length.count() << " s: " << timeline.outages().size() << " outages, " << letters
+                  << " letters, " << took << " ms";
         if (shorter > 0)
             std::cout << ", ratio " << took / shorter;
         std::cout << '\n';

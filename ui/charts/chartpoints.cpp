@@ -197,7 +197,7 @@ Rates ratesAt(const Counts& counts, const Window& window, Time time)
 
 std::vector<LeaderSpan> servingLeaders(const raft::index::Timeline& timeline)
 {
-    const std::vector<LeaderSpan>& able = timeline.committers();
+    const std::vector<LeaderSpan>& able = timeline.servers();
     std::vector<Time> changes;
     std::ranges::transform(able, std::back_inserter(changes), &LeaderSpan::from);
     for (const raft::index::Outage& outage : timeline.outages())

@@ -647,9 +647,6 @@ void Headline::fitOnce()
     QMargins margins = layout()->contentsMargins();
     const bool hasBar = !m_bar->parts().empty(); // It takes the place of the small print, which moves above the headline.
     const bool hasButton = m_offer == Offer::Return || (m_offer == Offer::Repeat && m_toldOutage);
-    m_date->setText(hasBar                        ? m_date->fontMetrics().elidedText(m_background->text(), Qt::ElideRight, width() - 2 * margins.left())
-                    : m_shown != 0 && m_isDated ? QString(scene::datedCaption().arg(text::clock(m_shownAt)))
-                                                : QString());
     m_date->setGeometry(margins.left(), 1, width() - 2 * margins.left(), margins.top() - 1);
     m_button->setText(m_offer == Offer::Return ? tr("Back to results") : tr("Was that luck?"));
     m_button->adjustSize();
@@ -657,6 +654,9 @@ void Headline::fitOnce()
     m_button->setVisible(hasButton);
     margins.setRight(margins.left() + (hasButton ? m_button->width() + theme.pixels(SizeRole::Gap) : 0));
     layout()->setContentsMargins(margins);
+    m_date->setText(hasBar                        ? m_date->fontMetrics().elidedText(m_background->text(), Qt::ElideRight, width() - margins.left() - margins.right())
+                    : m_shown != 0 && m_isDated ? QString(scene::datedCaption().arg(text::clock(m_shownAt)))
+                                                : QString());
     const int wide = width() - margins.left() - margins.right();
     const int belowDate = height() - margins.top() - margins.bottom();
     const int oneLine = QFontMetrics(theme.font(FontRole::Heading)).height();

@@ -66,8 +66,8 @@ void PhaseBar::setPlayhead(std::optional<raft::Time> time)
 int PhaseBar::heightWith(int lines) const
 {
     const Theme& theme = m_themes.theme();
-    return static_cast<int>(theme.scaled(barHeight + barGap))
-        + lines * QFontMetrics(theme.font(FontRole::Small)).height();
+    const int line = QFontMetrics(theme.font(FontRole::Small)).height();
+    return lines == 0 ? line : static_cast<int>(theme.scaled(barHeight + barGap)) + lines * line;
 }
 
 QRectF PhaseBar::areaOf(std::size_t part) const
@@ -104,32 +104,37 @@ std::optional<std::size_t> PhaseBar::markedPart() const
                                   : std::nullopt;
 }
 
-void PhaseBar::drawWords(QPainter& painter, const why::PhaseWords& part, const QRectF& room) const
+// If the length and the name do not both fit, the name stays, because the width shows the length.
+void PhaseBar::drawWords(QPainter& painter, const why::PhaseWords& part, const QRectF& room,
+                         bool isOnBar) const
 {
     const Theme& theme = m_themes.theme();
     const QFontMetricsF strong(theme.font(FontRole::SmallStrong)), plain(theme.font(FontRole::Small));
+    const QColor onBar = colorOf(part, theme).lightnessF() < 0.5 ? Qt::white : Qt::black;
+    const auto draw = [&](QPointF at, const QString& words, bool isLength) {
+        if (at.x() + (isLength ? strong : plain).horizontalAdvance(words) > room.right())
+            return false;
+        painter.setFont(theme.font(isLength ? FontRole::SmallStrong : FontRole::Small));
+        painter.setPen(isOnBar ? onBar : theme.color(isLength ? ColorRole::Text : ColorRole::TextMuted));
+        painter.drawText(at, words);
+        return true;
+    };
     const QString length = text::duration(part.length);
-    if (height() < heightWith(1) || strong.horizontalAdvance(length) > room.width())
-        return;
+    const bool hasTwoLines = height() >= heightWith(2);
     const QPointF first(room.left(), room.top() + strong.ascent());
-    painter.setFont(theme.font(FontRole::SmallStrong));
-    painter.setPen(theme.color(ColorRole::Text));
-    painter.drawText(first, length);
     const QPointF second = first
-        + (height() >= heightWith(2) ? QPointF(0, plain.height())
-                                     : QPointF(strong.horizontalAdvance(length + u' '), 0));
-    painter.setFont(theme.font(FontRole::Small));
-    painter.setPen(theme.color(ColorRole::TextMuted));
-    for (const QString& words : {QString(part.clause), QString(part.brief)}) {
-        if (second.x() + plain.horizontalAdvance(words) <= room.right())
-            return painter.drawText(second, words);
-    }
+        + (hasTwoLines ? QPointF(0, plain.height()) : QPointF(strong.horizontalAdvance(length + u' '), 0));
+    if (draw(second, part.clause, false) || draw(second, part.brief, false) || hasTwoLines
+        || !draw(first, part.brief, false))
+        draw(first, length, true);
 }
 
 void PhaseBar::paintEvent(QPaintEvent* /*event*/)
 {
     const Theme& theme = m_themes.theme();
-    const double gap = theme.scaled(barGap), thickness = theme.scaled(barHeight);
+    const bool isLow = height() < heightWith(1);
+    const double gap = theme.scaled(barGap),
+                 thickness = isLow ? std::min(height(), heightWith(0)) : theme.scaled(barHeight);
     const std::optional<std::size_t> marked = markedPart();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -143,7 +148,10 @@ void PhaseBar::paintEvent(QPaintEvent* /*event*/)
         painter.drawRoundedRect(QRectF(area.left(), 0, std::max(1.0, area.width() - gap), thickness)
                                     .adjusted(inset, inset, -inset, -inset),
                                 gap, gap);
-        drawWords(painter, m_parts[i], area.adjusted(0, thickness + gap, -2 * gap, 0));
+        drawWords(painter, m_parts[i],
+                  isLow ? area.adjusted(2 * gap, 0, -2 * gap, 0)
+                        : area.adjusted(0, thickness + gap, -2 * gap, 0),
+                  isLow);
     }
 }
 

@@ -20,7 +20,7 @@ public:
     void setParts(std::vector<why::PhaseWords> parts);
     void setPlayhead(std::optional<raft::Time> time);    // The part that has it is marked.
     [[nodiscard]] QRectF areaOf(std::size_t part) const; // with its words
-    [[nodiscard]] int heightWith(int lines) const;       // of words
+    [[nodiscard]] int heightWith(int lines) const; // of words below it. With none, they stand on the bar.
 
 Q_SIGNALS:
     void chosen(raft::Time from);
@@ -34,7 +34,7 @@ protected:
 private:
     [[nodiscard]] std::optional<std::size_t> partAt(QPointF point) const;
     [[nodiscard]] std::optional<std::size_t> markedPart() const;
-    void drawWords(QPainter& painter, const why::PhaseWords& part, const QRectF& room) const;
+    void drawWords(QPainter& painter, const why::PhaseWords& part, const QRectF& room, bool isOnBar) const;
 
     const ThemeManager& m_themes;
     std::vector<why::PhaseWords> m_parts;

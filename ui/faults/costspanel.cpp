@@ -30,30 +30,49 @@ QString asToolTip(const QString& words)
     return Qt::convertFromPlainText(words, Qt::WhiteSpaceNormal);
 }
 
-// A name wraps, and the other faults stand below it in small print.
-class NameDelegate : public QStyledItemDelegate {
+class CellDelegate : public QStyledItemDelegate {
 public:
-    static constexpr int othersRole = Qt::UserRole;
-
-    NameDelegate(const ThemeManager& themes, QTableView* table)
+    CellDelegate(const ThemeManager& themes, QTableView* table)
         : QStyledItemDelegate(table)
         , m_themes(themes)
         , m_table(table)
     { }
 
+protected:
+    // A line sets off the totals. Returns the cell's font.
+    QFont drawGround(QPainter& painter, QStyleOptionViewItem option, const QModelIndex& index) const
+    {
+        initStyleOption(&option, index);
+        option.text.clear();
+        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &option, &painter, m_table);
+        if (index.row() > 0 && index.row() == index.model()->rowCount() - 1)
+            painter.fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 1)),
+                             theme().color(ColorRole::Outline));
+        return option.font;
+    }
+    [[nodiscard]] const Theme& theme() const { return m_themes.theme(); }
+    [[nodiscard]] int widthOf(const QModelIndex& index) const { return m_table->columnWidth(index.column()); }
+
+private:
+    const ThemeManager& m_themes;
+    const QTableView* m_table;
+};
+
+// A name wraps, and the other faults stand below it in small print.
+class NameDelegate : public CellDelegate {
+public:
+    static constexpr int othersRole = Qt::UserRole;
+    using CellDelegate::CellDelegate;
+
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        QStyleOptionViewItem ground = option;
-        initStyleOption(&ground, index);
-        ground.text.clear();
-        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &ground, painter, m_table);
-        const Theme& theme = m_themes.theme();
+        const QFont font = drawGround(*painter, option, index);
         QRect area = option.rect.adjusted(cellPadding, cellPadding, 0, -cellPadding);
-        painter->setFont(ground.font);
-        painter->setPen(theme.color(ColorRole::Text));
+        painter->setFont(font);
+        painter->setPen(theme().color(ColorRole::Text));
         painter->drawText(area, Qt::TextWordWrap, index.data().toString());
-        painter->setFont(theme.font(FontRole::Caption));
-        painter->setPen(theme.color(ColorRole::TextMuted));
+        painter->setFont(theme().font(FontRole::Caption));
+        painter->setPen(theme().color(ColorRole::TextMuted));
         painter->drawText(area, Qt::AlignBottom,
                           painter->fontMetrics().elidedText(index.data(othersRole).toString(), Qt::ElideRight,
                                                             area.width()));
@@ -62,31 +81,24 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
                                  const QModelIndex& index) const override
     {
-        const int width = m_table->columnWidth(index.column()) - cellPadding;
+        const int width = widthOf(index) - cellPadding;
         const QFontMetrics name(index.data(Qt::FontRole).value<QFont>()),
-            others(m_themes.theme().font(FontRole::Caption));
+            others(theme().font(FontRole::Caption));
         return {width,
                 name.boundingRect(QRect(0, 0, width, 0), Qt::TextWordWrap, index.data().toString()).height()
                     + (index.data(othersRole).toString().isEmpty() ? 0 : others.height()) + 2 * cellPadding};
     }
-
-private:
-    const ThemeManager& m_themes;
-    const QTableView* m_table;
 };
 
 // Figures stand in the line of the name's first words.
-class FigureDelegate : public QStyledItemDelegate {
+class FigureDelegate : public CellDelegate {
 public:
-    explicit FigureDelegate(QTableView* table) : QStyledItemDelegate(table), m_table(table) { }
+    using CellDelegate::CellDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        QStyleOptionViewItem ground = option;
-        initStyleOption(&ground, index);
-        ground.text.clear();
-        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &ground, painter, m_table);
-        painter->setFont(ground.font);
+        const QFont font = drawGround(*painter, option, index);
+        painter->setFont(font);
         painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
         painter->drawText(option.rect.adjusted(0, cellPadding, -cellPadding, 0),
                           Qt::AlignRight | Qt::AlignTop, index.data().toString());
@@ -97,9 +109,6 @@ public:
     {
         return {};
     }
-
-private:
-    const QTableView* m_table;
 };
 
 } // namespace
@@ -117,7 +126,7 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     setShowGrid(false);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
-    setItemDelegate(new FigureDelegate(this));
+    setItemDelegate(new FigureDelegate(themes, this));
     setItemDelegateForColumn(CostLine::Name, new NameDelegate(themes, this));
     verticalHeader()->hide();
     verticalHeader()->setMinimumSectionSize(1);
@@ -217,7 +226,7 @@ void CostsPanel::refresh()
         if (row >= before.size() || before[row] != cost || (row == former) != (row == m_highest))
             fill(static_cast<int>(row), why::lineOf(timeline, cost), row == m_highest);
     }
-    fill(rowCount() - 1, why::totalOf(m_costs), true);
+    fill(rowCount() - 1, why::totalOf(m_costs), false);
     const bool hasHanging = std::ranges::any_of(m_costs, [](const Cost& cost) { return cost.hanging > 0; });
     // It stays once it is needed, so that the names do not jump with each late reply.
     setColumnHidden(CostLine::Hanging, !hasHanging && (before.empty() || isColumnHidden(CostLine::Hanging)));

@@ -55,7 +55,7 @@ void layOutFaults(const Timeline& model, const Range& range, Time edge, Layout& 
         const double gap = frame.lane >= 12 ? 2 : std::min(1.0, frame.lane / 3);
         FaultShape shape{QRectF(left, frame.faults.top() + action.lane * frame.lane, std::max(2.0, right - left), frame.lane - gap), period};
         if (period.isFirst) {
-            shape.nameEnd = period.fault ? xAt(action.until.value_or(edge)) : frame.right;
+            shape.nameEnd = frame.right;
             if (const auto before = std::exchange(named[lane], layout.faults.size()))
                 layout.faults[*before].nameEnd = std::min(layout.faults[*before].nameEnd, left);
         }

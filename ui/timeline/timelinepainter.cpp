@@ -249,7 +249,7 @@ void TimelinePainter::drawFault(const FaultShape& shape)
         m_painter.drawRoundedRect(QRectF(rect.right() - edge, rect.top(), edge, rect.height()), edge / 2, edge / 2);
 }
 
-// It runs across all rounds of a fault that repeats.
+// It runs on until the next action in its lane.
 void TimelinePainter::drawName(const FaultShape& shape)
 {
     const QRectF rect(shape.rect.topLeft(), QPointF(shape.nameEnd, shape.rect.bottom()));

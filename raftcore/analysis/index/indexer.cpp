@@ -122,25 +122,27 @@ private:
                 m_nodes[row].rules.set(*rule, isOn);
         }
     }
-    Judge judgeAt(Time time, Timeline::FailingDisks disks = Timeline::FailingDisks::DoNotCount) const
+    Timeline::RulesOf rulesByRow() const
     {
-        return m_timeline.judgeAt(time, [this](std::size_t row) { return m_nodes[row].rules; }, disks);
+        return [this](std::size_t row) { return m_nodes[row].rules; };
     }
     WaitWatch::Cluster clusterForService()
     {
-        return {[this] { return judgeAt(m_now, Timeline::FailingDisks::Count); },
+        return {[this] { return m_timeline.judgeAt(m_now, rulesByRow()); },
                 [this](const NodeId& id) {
                     const std::size_t row = rowOf(id);
                     const Timeline::Facts& facts = m_timeline.m_facts[row];
+                    const RuleBook& rules = m_nodes[row].rules;
                     const auto& open = m_nodes[row].uncommitted;
                     return WaitWatch::Node{facts.term, &facts.configuration, facts.endOfLog,
-                                           open.empty() ? std::nullopt : std::optional(open.front())};
+                                           open.empty() ? std::nullopt : std::optional(open.front()),
+                                           rules.votesToWin() + rules.copiesToCommit() > 0};
                 }};
     }
     void startPacketRule(Time time)
     {
         m_service.tracker().advance(time, m_counted.events - 1);
-        m_timeline.updateCommitter(time, judgeAt(time));
+        m_timeline.updateCommitter(time, rulesByRow());
         m_service.forgetLinks();
         if (m_index.knowsOutages())
             m_service.update();
@@ -162,7 +164,7 @@ private:
         if (EventClass{event.body.index()}
                 .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, TermChanged, RoleChanged,
                     FaultBegan, FaultHealed, RuleSwitched>())
-            m_timeline.updateCommitter(m_now, judgeAt(m_now));
+            m_timeline.updateCommitter(m_now, rulesByRow());
         if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
             if (const auto* rule = std::get_if<fault::PacketRule>(&began->fault); rule && rule->since > m_now)
                 m_ruleStarts.insert(rule->since);

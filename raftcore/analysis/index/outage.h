@@ -37,8 +37,10 @@ struct Wait {
     // the candidate's log was good enough.
     NodeId peer{};
     Time timedOut{}; // when the candidate or the leader last did
-    std::vector<NodeId> disks{},
-        links{}; // The commit needs one of these nodes, and a fault slows its disk or link.
+    // The commit needs one of these nodes, and a fault slows its disk, its link or the node itself.
+    std::vector<NodeId> disks{}, links{}, slowNodes{};
+    bool hasOwnQuorums =
+        false; // What the cluster lacks is no majority, but as many voters as a changed rule asks for.
 
     [[nodiscard]] bool isSame(const Wait& other) const; // The other one only continues it.
     friend bool operator==(const Wait&, const Wait&) = default;

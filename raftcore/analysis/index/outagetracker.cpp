@@ -213,7 +213,10 @@ Trigger OutageTracker::triggerOf(const Outage& outage) const
 {
     Trigger latest;
     for (const std::size_t position : outage.faults) {
-        if (const FaultSpan& fault = m_timeline->faults()[position]; fault.from <= outage.from)
+        const FaultSpan& fault = m_timeline->faults()[position];
+        const bool isHarmless =
+            std::holds_alternative<trace::fault::Skew>(fault.fault); // Raft reads no wall clock.
+        if (fault.from <= outage.from && !isHarmless)
             latest = {Trigger::Kind::Fault, fault.from, fault.began};
     }
     const auto later = std::ranges::upper_bound(m_commands, outage.from, {}, &Trigger::at);

@@ -17,6 +17,7 @@ Wait continued(const Wait& earlier, Wait later)
     };
     add(later.disks, earlier.disks);
     add(later.links, earlier.links);
+    add(later.slowNodes, earlier.slowNodes);
     if (later.kind == Wait::Kind::Commit && earlier.peer.isEmpty())
         later.peer = {};
     return later;

@@ -35,7 +35,7 @@ void ServiceWatch::update()
     if (m_timeline->leadership().reigns().empty() || m_isClosing)
         return;
     OutageTracker::Service service{.limit = m_limit};
-    const LeaderSpan& committer = m_timeline->committers().back();
+    const LeaderSpan& committer = m_timeline->servers().back();
     NodeId writer;
     m_oldestUncommitted.reset();
     if (const std::optional<NodeId>& leader = committer.leader) {
@@ -119,7 +119,7 @@ void ServiceWatch::takeWrite(const Event& event, Milestone milestone)
         // After a loss of data, a leader commits new entries below the highest commit index. But it serves no
         // write by committing again what an earlier leader has committed.
         const bool isOfLeader = m_oldestUncommitted && commit->to >= m_oldestUncommitted->index
-            && m_timeline->committers().back().leader == event.node;
+            && m_timeline->servers().back().leader == event.node;
         if (milestone == Milestone::Commit || isOfLeader) {
             m_requests.clear();
             m_tracker.committed(m_oldestUncommitted ? event.t - m_oldestUncommitted->at : Duration());

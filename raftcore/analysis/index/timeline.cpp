@@ -28,6 +28,11 @@ Standing standingOf(Role role)
     return Standing::Follower;
 }
 
+bool isFailingDisk(const Fault& what)
+{
+    return std::holds_alternative<fault::FullDisk>(what) || std::holds_alternative<fault::BrokenDisk>(what);
+}
+
 template <class Marks>
 auto firstMarkAfter(const Marks& marks, std::uint64_t n)
 {
@@ -102,7 +107,7 @@ std::size_t Timeline::spanAt(const NodeLife& node, Time time)
 Milestone Timeline::apply(const Event& event, std::size_t row)
 {
     if (m_committers.empty())
-        m_committers.push_back({event.t});
+        m_committers = m_servers = {{event.t}};
     m_actions.observe(event);
     if (const auto* violated = std::get_if<Violated>(&event.body)) {
         m_violations.push_back({event.t, event.n, violated->property, violated->assumption.has_value()});
@@ -165,7 +170,7 @@ void Timeline::followLog(const Event& event, std::size_t row)
         end = std::max(end, {snapshot->term, snapshot->index});
 }
 
-Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf, FailingDisks disks) const
+Judge Timeline::judgeAt(Time time, RulesOf rulesOf, bool seesFailingDisks) const
 {
     const auto nodeOf = [this, rulesOf = std::move(rulesOf)](const NodeId& id) {
         const auto row = find(id);
@@ -183,9 +188,7 @@ Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf,
     std::vector<const Fault*> acting;
     for (const auto& [id, position] : m_actions.acting()) {
         const Fault& what = faults()[position].fault;
-        if (disks == FailingDisks::Count
-            || !(std::holds_alternative<fault::FullDisk>(what)
-                 || std::holds_alternative<fault::BrokenDisk>(what)))
+        if (seesFailingDisks || !isFailingDisk(what))
             acting.push_back(&what);
     }
     std::vector<NodeId> present;
@@ -196,19 +199,28 @@ Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf,
     return {nodeOf, LinkFaults(std::move(acting), present, std::nullopt, time)};
 }
 
-void Timeline::updateCommitter(Time time, const Judge& judge)
+LeaderSpan Timeline::leaderThatCanCommit(Time time, const Judge& judge) const
 {
     LeaderSpan span{time};
     for (const auto& [node, reign] : m_leadership.claimants()) {
         const std::size_t row = m_rows.at(node);
         const Term term = m_leadership.reigns()[reign].term;
         if ((!span.leader || term > span.term)
-            && judge.canCommit(node, m_facts[row].configuration).isPossible()) {
+            && judge.canCommit(node, m_facts[row].configuration).isPossible())
             span = {time, node, term};
-            m_lastCommitter = row;
-        }
     }
-    extend(m_committers, span);
+    return span;
+}
+
+void Timeline::updateCommitter(Time time, const RulesOf& rulesOf)
+{
+    const LeaderSpan committer = leaderThatCanCommit(time, judgeAt(time, rulesOf));
+    extend(m_committers, committer);
+    if (committer.leader)
+        m_lastCommitter = m_rows.at(*committer.leader);
+    const bool hasFailingDisk = std::ranges::any_of(
+        m_actions.acting(), [this](const auto& each) { return isFailingDisk(faults()[each.second].fault); });
+    extend(m_servers, hasFailingDisk ? leaderThatCanCommit(time, judgeAt(time, rulesOf, false)) : committer);
 }
 
 bool Timeline::isMember(std::size_t row) const

@@ -100,6 +100,8 @@ public:
     const Leadership& leadership() const { return m_leadership; }
     // The leader that can commit, as the Judge decides. Meaningful only if the trace knows its faults.
     const LeaderSpans& committers() const { return m_committers; }
+    // The same, except that a full or broken disk does no harm until a write stops its node. Outages go by this.
+    const LeaderSpans& servers() const { return m_servers; }
     const std::vector<ElectionMark>& elections() const { return m_elections; }
     const trace::SpilledList<CommitMark>& commits() const { return m_commits; }
     Term highestTerm() const { return m_highestTerm; }
@@ -138,17 +140,18 @@ private:
     Milestone apply(const trace::Event& event, std::size_t row);
     Milestone applyToNode(const trace::Event& event, std::size_t row);
     void followLog(const trace::Event& event, std::size_t row);
-    // It is valid until a fault begins or ends. A full or broken disk does no harm until a write stops its node.
-    enum class FailingDisks : std::uint8_t { Count, DoNotCount };
-    Judge judgeAt(Time time, std::function<RuleBook(std::size_t row)> rulesOf, FailingDisks disks) const;
-    void updateCommitter(Time time, const Judge& judge);
+    using RulesOf = std::function<RuleBook(std::size_t row)>;
+    Judge judgeAt(Time time, RulesOf rulesOf,
+                  bool seesFailingDisks = true) const; // valid until a fault begins or ends
+    LeaderSpan leaderThatCanCommit(Time time, const Judge& judge) const;
+    void updateCommitter(Time time, const RulesOf& rulesOf);
     bool isMember(std::size_t row) const; // according to the last leader that could commit
 
     std::vector<NodeLife> m_nodes;
     std::vector<Facts> m_facts;
     std::unordered_map<NodeId, std::size_t> m_rows;
     Leadership m_leadership;
-    LeaderSpans m_committers;
+    LeaderSpans m_committers, m_servers;
     std::optional<std::size_t> m_lastCommitter;
     Actions m_actions{trace::DataCenters()};
     std::vector<ElectionMark> m_elections;

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/index/waitwatch.h"
 
 #include <algorithm>
+#include <array>
 
 namespace raft::index {
 
@@ -137,32 +138,43 @@ const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
         return *m_quorum;
     Quorum& quorum = m_quorum.emplace(Quorum{leader});
     const Configuration& members = *node(leader).configuration;
+    const auto isSlowedBy = [this]<class Kind>(const NodeId& id) {
+        return std::ranges::any_of(judge().links().all(), [&](const Fault* what) {
+            return std::holds_alternative<Kind>(*what) && targetOf(*what) == id;
+        });
+    };
     for (const NodeObstacle& voter : judge().canCommit(leader, members).voters) {
         if (!voter.counts() && voter.obstacle != Obstacle::FailingDisk)
             continue;
         quorum.voters.push_back(voter.node);
-        if (std::ranges::any_of(judge().links().all(), [&](const Fault* what) {
-                return std::holds_alternative<fault::SlowDisk>(*what) && targetOf(*what) == voter.node;
-            }))
+        if (isSlowedBy.operator()<fault::SlowDisk>(voter.node))
             quorum.slowDisks.push_back(voter.node);
         if (isSlowLink(leader, voter.node))
             quorum.slowLinks.push_back(voter.node);
+        if (isSlowedBy.operator()<fault::SlowNode>(voter.node))
+            quorum.slowNodes.push_back(voter.node);
     }
-    // Slow disks or links matter only if the leader cannot do without them.
-    const auto doesWithout = [&](const std::vector<NodeId>& some, const std::vector<NodeId>& others) {
-        const auto isLeft = [&](const NodeId& id) {
-            return isAmong(quorum.voters, id) && !isAmong(some, id) && !isAmong(others, id);
-        };
-        return judge().count(leader, members, isLeft).isEnough();
+
+    // What is slow matters only if the leader cannot do without it. If it can do without each kind, all count together.
+    std::vector<NodeId> all;
+    std::vector<std::vector<NodeId>*> harmless;
+    const auto doesWithout = [&](const std::vector<NodeId>& slow) {
+        return judge()
+            .count(leader, members,
+                   [&](const NodeId& id) { return isAmong(quorum.voters, id) && !isAmong(slow, id); })
+            .isEnough();
     };
-    const bool needsDisks = !doesWithout(quorum.slowDisks, {}),
-               needsLinks = !doesWithout(quorum.slowLinks, {});
-    if (!needsDisks && !needsLinks && !doesWithout(quorum.slowDisks, quorum.slowLinks))
-        return quorum;
-    if (!needsDisks)
-        quorum.slowDisks.clear();
-    if (!needsLinks)
-        quorum.slowLinks.clear();
+    const std::array kinds{&quorum.slowDisks, &quorum.slowLinks, &quorum.slowNodes};
+    for (std::vector<NodeId>* slow : kinds) {
+        all.insert(all.end(), slow->begin(), slow->end());
+        if (doesWithout(*slow))
+            harmless.push_back(slow);
+    }
+    if (harmless.size() < kinds.size() || doesWithout(all))
+        std::ranges::for_each(harmless, [](std::vector<NodeId>* slow) { slow->clear(); });
+    if (isSlowedBy.operator()<fault::SlowNode>(leader)
+        && !isAmong(quorum.slowNodes, leader)) // Everything passes through it.
+        quorum.slowNodes.push_back(leader);
     return quorum;
 }
 
@@ -190,6 +202,7 @@ Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
     }
     if (!own.oldestUncommitted) {
         wait.peer = writer;
+        wait.slowNodes = quorumOf(leader).slowNodes;
         return wait;
     }
 
@@ -218,6 +231,7 @@ Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
     }
     wait.disks = quorum.slowDisks;
     wait.links = quorum.slowLinks;
+    wait.slowNodes = quorum.slowNodes;
     return wait;
 }
 
@@ -268,7 +282,7 @@ Wait WaitWatch::waitWithoutLeader()
     if (std::ranges::none_of(m_timeline->nodes(),
                              [this](const NodeLife& life) { return canLead(life.id); })) {
         m_election.reset();
-        return {};
+        return {.hasOwnQuorums = node(m_timeline->leadership().reigns().back().leader).hasOwnQuorums};
     }
     if (Wait campaign = latestCampaign(m_election ? m_election->term : won); !campaign.node.isEmpty())
         m_election = std::move(campaign);

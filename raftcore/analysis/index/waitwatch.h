@@ -18,6 +18,7 @@ public:
         const Configuration* configuration;
         std::pair<Term, Index> endOfLog;
         std::optional<Appended> oldestUncommitted; // of those that a leader has appended itself
+        bool hasOwnQuorums = false;
     };
     struct Cluster { // as it is after the current event
         std::function<Judge()> judge;
@@ -45,7 +46,7 @@ public:
 private:
     struct Quorum { // the voters with which a leader can commit
         NodeId leader;
-        std::vector<NodeId> voters{}, slowDisks{}, slowLinks{};
+        std::vector<NodeId> voters{}, slowDisks{}, slowLinks{}, slowNodes{};
     };
     using EndOfLog = std::pair<Term, Index>;
     struct Campaign {

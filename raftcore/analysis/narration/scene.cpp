@@ -306,13 +306,8 @@ RequestLabel labelOf(const ClientRequestView& asked, const ClusterState& state)
     if (request.client != userClient)
         what = text::plain(request.client, 8) + ": " + what;
     const Text where = "→ " + text::of(asked.node);
-    if (const int hanging = hangingRequestsOf(request.client, state); hanging > 1)
-        return {text::plain(request.client, 8),
-                where,
-                SceneTr::tr("%1 hang", "two or more requests").arg(hanging),
-                false,
-                false,
-                true};
+    if (hangingRequestsOf(request.client, state) > 1)
+        return {text::plain(request.client, 8), where, SceneTr::tr("requests hang"), false, false, true};
     if (!asked.response)
         return {what, where, SceneTr::tr("waiting…")};
     if (asked.response->outcome == Outcome::Refused)

@@ -109,7 +109,7 @@ Text costSentence(const Timeline& timeline, const Cost& cost)
     TextList parts{cost.outages == 0 ? Tr::tr("no outage")
                        : cost.outages == 1
                        ? Tr::tr("an outage of %1").arg(time)
-                       : Tr::tr("%1 outages of %2 in all", "two or more").arg(cost.outages, time)};
+                       : Tr::tr("%1 outages (%2 in total)", "two or more").arg(cost.outages, time)};
     if (cost.failed > 0)
         parts.push_back(Tr::tr("%Ln failed requests", nullptr, static_cast<int>(cost.failed)));
     if (cost.hanging > 0)
@@ -119,9 +119,10 @@ Text costSentence(const Timeline& timeline, const Cost& cost)
                             .arg(text::duration(*cost.medianWrite), text::duration(*cost.usualWrite)));
     else if (cost.medianWrite)
         parts.push_back(Tr::tr("a median write of %1").arg(text::duration(*cost.medianWrite)));
-    return Tr::tr("%1: %2.").arg(
-        capitalized(nameOf(timeline, cost), timeline, timeline.actions().all()[cost.action]),
-        Text::list(parts));
+    Text name = capitalized(nameOf(timeline, cost), timeline, timeline.actions().all()[cost.action]);
+    if (const Text others = othersOf(timeline, cost); !others.isEmpty())
+        name = Tr::tr("%1 (%2)", "a fault; also: others").arg(name, others);
+    return Tr::tr("%1: %2.").arg(name, Text::list(parts));
 }
 
 } // namespace ui::why

@@ -66,8 +66,11 @@ void tellEndedFault(Draft& draft, const FaultSpan& span, const Cost& cost)
     tellUnwrittenDisk(draft, span);
     if (cost.hanging > 0)
         tellHangingRequests(draft);
-    draft.say(says::happenedAt({span.began}, {span.began}));
-    draft.say(says::happenedAt({span.healed}, {span.healed}));
+    if (draft.evidence.run.timeline().actions().all()[span.action].spans.size()
+        == 1) { // Otherwise they tell only a part.
+        draft.say(says::happenedAt({span.began}, {span.began}));
+        draft.say(says::happenedAt({span.healed}, {span.healed}));
+    }
     draft.blameOnly(span.command);
 }
 

@@ -59,15 +59,15 @@ void tellLoss(Draft& draft, const Outage& outage)
         tellEndOfLeadership(draft, *leadership);
 }
 
-// The healing that gave the cluster its majority back.
+// The healing that gave the cluster its majority back. Several are left to the words of the phase.
 void tellRepair(Draft& draft, const Outage& outage)
 {
     const raft::index::Timeline& timeline = draft.evidence.run.timeline();
     std::uint64_t healed = 0;
     for (const raft::index::Phase& phase : phasesOf(timeline, outage, draft.evidence.playhead)) {
         const std::span faults = timeline.actions().healedIn(phase.until, phase.until);
-        if (phase.wait.kind == Wait::Kind::NoMajority && !phase.isOpen && !faults.empty())
-            healed = timeline.faults()[faults.back()].healed;
+        if (phase.wait.kind == Wait::Kind::NoMajority && !phase.isOpen)
+            healed = faults.size() == 1 ? timeline.faults()[faults.front()].healed : 0;
     }
     if (healed != 0 && healed <= draft.state.n)
         draft.say(says::happenedAt({healed}, {healed}));

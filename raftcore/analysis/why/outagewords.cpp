@@ -23,7 +23,11 @@ Text triggerWords(const Timeline& timeline, const Trigger& trigger)
     case Trigger::Kind::Fault: {
         const raft::index::Action& latest =
             timeline.actions().all()[timeline.actions().positionAt(trigger.at)];
-        return faultNames(withDataCenters(faultsBegunAt(timeline, trigger.at), *latest.dataCenters));
+        const std::vector<trace::Fault> faults =
+            withDataCenters(faultsBegunAt(timeline, trigger.at), *latest.dataCenters);
+        // Users raise a loss step by step, so only its rate tells which one is meant.
+        const bool isLoss = faults.size() == 1 && std::holds_alternative<trace::fault::Loss>(faults.front());
+        return isLoss ? Narrator::fault(faults.front()) : faultNames(faults);
     }
     case Trigger::Kind::Heal:
         return repairAt(timeline, trigger.at);
@@ -54,7 +58,7 @@ Text wordsOf(const LeaderLoss& loss)
     case LeaderLoss::How::LostVoters:
         return Tr::tr("The leader %1 had too few working voters.").arg(leader);
     case LeaderLoss::How::SteppedDown:
-        return Tr::tr("%1 stepped down, because it heard no majority in time.").arg(leader);
+        return Tr::tr("%1 stepped down, because it heard from too few voters in time.").arg(leader);
     case LeaderLoss::How::Removed:
         return Tr::tr("The change removed the leader %1.").arg(leader);
     case LeaderLoss::How::HandedOver:
@@ -93,11 +97,18 @@ Text outageHeadline(const Timeline& timeline, const Outage& outage, Time now)
 
 Text outageSentence(const Timeline& timeline, const Outage& outage, Time now)
 {
-    const Text phases = listOf(wordsOfTotals(timeline, phasesOf(timeline, outage, now)));
+    const raft::index::Phases all = phasesOf(timeline, outage, now);
+    const Text phases = listOf(wordsOfTotals(timeline, all));
     Text words = phases.isEmpty() ? Tr::tr("%1.").arg(outageHeadline(timeline, outage, now))
                                   : Tr::tr("%1: %2.").arg(outageHeadline(timeline, outage, now), phases);
     if (outage.losses.size() != 1 || outage.losses.front().how != LeaderLoss::How::Crashed)
         words = text::twoSentences(words, lossWords(outage, now));
+    // Without delays, the election that ends it takes no time, and so is no phase.
+    if (outage.won && outage.won->at == outage.until && outage.won->at <= now && !all.empty()
+        && all.back().winner.isEmpty())
+        words = text::twoSentences(
+            words,
+            Tr::tr("Then %1 won term %2.").arg(text::of(outage.won->node), text::of(outage.won->term)));
     return words;
 }
 
@@ -107,7 +118,7 @@ Text lossWords(const Outage& outage, Time now)
                            std::ranges::upper_bound(outage.losses, now, {}, &LeaderLoss::at));
     if (losses.empty())
         return {};
-    const Text first = wordsOf(losses.front());
+    Text first = wordsOf(losses.front());
     const std::span later = losses.subspan(1);
     if (later.empty())
         return first;

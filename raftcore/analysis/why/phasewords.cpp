@@ -22,6 +22,8 @@ struct Words {
 
 Words ofNoMajority(const Timeline& timeline, const Phase& phase)
 {
+    if (phase.wait.hasOwnQuorums)
+        return {Tr::tr("without a quorum", "2 s …"), Tr::tr("no quorum", "a phase")};
     const Text repair = phase.isOpen ? Text() : repairAt(timeline, phase.until);
     return {repair.isEmpty() ? Tr::tr("without a majority", "2 s …")
                              : Tr::tr("without a majority, until %1", "2 s …; the restart of S1").arg(repair),
@@ -87,6 +89,9 @@ Words ofCommit(const Wait& wait)
 {
     const Text leader = text::of(wait.node), links = nodesInRows(wait.links);
     const Text disks = wait.disks.size() == 1 ? Tr::tr("the disk of %1") : Tr::tr("the disks of %1");
+    if (!wait.slowNodes.empty() && wait.disks.empty())
+        return {Tr::tr("waiting for the slowed %1", "2 s …; nodes").arg(nodesInRows(wait.slowNodes)),
+                Tr::tr("slow node", "a phase")};
     if (!wait.peer.isEmpty())
         return {Tr::tr("for a write to get from %1 to %2", "2 s …").arg(text::of(wait.peer), leader),
                 Tr::tr("link", "a phase")};
@@ -104,6 +109,14 @@ Words ofCommit(const Wait& wait)
             Tr::tr("commit", "a phase")};
 }
 
+// The leader that began it serves again.
+bool isGivenUp(const Timeline& timeline, const Phase& transfer)
+{
+    const auto next =
+        std::ranges::upper_bound(timeline.servers(), transfer.until, {}, &raft::index::LeaderSpan::from);
+    return !transfer.isOpen && std::prev(next)->leader == transfer.wait.node;
+}
+
 Words ofPhase(const Timeline& timeline, const Phase& phase)
 {
     const Wait& wait = phase.wait;
@@ -115,7 +128,9 @@ Words ofPhase(const Timeline& timeline, const Phase& phase)
     case Wait::Kind::Election:
         return ofElection(timeline, phase);
     case Wait::Kind::Transfer:
-        return {Tr::tr("for the transfer to %1", "2 s …").arg(text::of(wait.peer)),
+        return {(isGivenUp(timeline, phase) ? Tr::tr("for the transfer to %1, which was given up", "2 s …")
+                                            : Tr::tr("for the transfer to %1", "2 s …"))
+                    .arg(text::of(wait.peer)),
                 Tr::tr("transfer", "a phase")};
     case Wait::Kind::Repair:
         return {
@@ -176,7 +191,7 @@ Words ofSeveral(const Timeline& timeline, const raft::index::Phases& phases, con
     Words words = ofPhase(timeline, longest);
     switch (longest.wait.kind) {
     case Wait::Kind::NoMajority:
-        return {Tr::tr("without a majority", "2 s …"), words.brief};
+        return longest.wait.hasOwnQuorums ? words : Words{Tr::tr("without a majority", "2 s …"), words.brief};
     case Wait::Kind::Timeout:
         return {Tr::tr("waiting for timeouts", "2 s …"), words.brief};
     case Wait::Kind::Election:

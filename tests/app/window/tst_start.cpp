@@ -239,7 +239,7 @@ private Q_SLOTS:
         QCOMPARE(first.panels(), "logs time");
         QVERIFY(first.run("view.why"));
         QVERIFY(first.run("view.workspace.faults"));
-        QCOMPARE(first.panels(), "clients events faults logs members packets rules time tuning why");
+        QCOMPARE(first.panels(), "clients costs events faults logs members packets rules time tuning why");
         QVERIFY(first.run("view.workspace.analyze"));
         first.window.close();
 

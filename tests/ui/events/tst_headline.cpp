@@ -141,7 +141,7 @@ private Q_SLOTS:
         fake->reading = {cluster.trace()->lastTime(), 1.0, true, false};
         Q_EMIT fake->clockChanged();
         Q_EMIT fake->grown();
-        QTRY_VERIFY2(headline.sentence().startsWith(QStringLiteral("There is no leader")), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.sentence().startsWith(QStringLiteral("No commits for 5 ms so far")), qPrintable(headline.sentence()));
         QVERIFY(!headline.explanation().contains(QStringLiteral("kill")));
     }
 

@@ -240,8 +240,9 @@ private Q_SLOTS:
     {
         ui::test::SampleRun run(5);
         for (std::size_t i = 1; i <= 5; ++i) {
-            run.waitUntil(static_cast<std::int64_t>(std::max<std::size_t>(i, 3)));
             run.fault(i, raft::trace::fault::StallDisk{NodeId::numbered(i)});
+            if (auto& events = run.trace->events; i == 2 || i == 3) // The first three are of one instant.
+                events.back().t = events[events.size() - 2].t;
         }
         const Layout layout = layOut(read(run.store()), measures, {1000, 200}, wholeRun(Time(1'000'000)), Time(1'000'000), 0);
         QCOMPARE(layout.faults.size(), std::size_t{3});

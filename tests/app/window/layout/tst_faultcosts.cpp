@@ -80,12 +80,15 @@ private Q_SLOTS:
         session().select({});
         session().timeMarks().choose({});
         session().follow();
+        view<ui::TimelineView>().showWholeRun();
     }
 
     void theSentenceSumsUpTheOutageAndNeverTellsTheStream()
     {
-        QVERIFY2(sentence().contains(QRegularExpression(R"(^No commits for .* after the crash of S.\.)")), qPrintable(sentence()));
-        QVERIFY2(view<ui::PhaseBar>().accessibleDescription().contains(QRegularExpression("timed out; .* split vote.* won term .* to commit")),
+        QVERIFY2(sentence().contains(QRegularExpression(R"(^No commits for .* after the crash of S.\.)")),
+                 qPrintable(sentence()));
+        QVERIFY2(view<ui::PhaseBar>().accessibleDescription().contains(
+                     QRegularExpression("timed out; .* split vote.* won term .* to commit")),
                  qPrintable(view<ui::PhaseBar>().accessibleDescription()));
         for (Time at = 600ms; at < 9s; at += 130ms) {
             session().seek(at);
@@ -117,7 +120,8 @@ private Q_SLOTS:
             session().seek(at);
             QVERIFY2(sentence().contains("so far after the disk stall"), qPrintable(sentence()));
             QCOMPARE(view<ui::PhaseBar>().parts().back().until, at);
-            QVERIFY(view<ui::PhaseBar>().isVisible() && !view<ui::Headline>().findChild<QPushButton*>()->isVisible());
+            QVERIFY(view<ui::PhaseBar>().isVisible()
+                    && !view<ui::Headline>().findChild<QPushButton*>()->isVisible());
         }
     }
 
@@ -159,12 +163,16 @@ private Q_SLOTS:
                 all << costs.item(row, 0)->text();
             return all.join(u'|');
         };
-        QCOMPARE(names(), "No fault|Make the election timer of S1 expire|The disk of every node is stalled|S1 is down|Turn on the rule “Randomized election timeouts”|Whole run");
+        QCOMPARE(names(),
+                 "No fault|Make the election timer of S1 expire|The disk of every node is stalled|S1 is "
+                 "down|Turn on the rule “Randomized timeouts”|Whole run");
         QVERIFY(costs.item(2, 0)->font().weight() > costs.item(3, 0)->font().weight());
 
-        QTest::mouseClick(costs.viewport(), Qt::LeftButton, {}, costs.visualItemRect(costs.item(2, 1)).center());
+        QTest::mouseClick(costs.viewport(), Qt::LeftButton, {},
+                          costs.visualItemRect(costs.item(2, 1)).center());
         QVERIFY(session().timeMarks().stretch() == ui::TimeMarks::Stretch(1s, 6s));
-        QVERIFY2(sentence().startsWith("The disk of every node is stalled: an outage of 3.5"), qPrintable(sentence()));
+        QVERIFY2(sentence().startsWith("The disk of every node is stalled: an outage of 3.5"),
+                 qPrintable(sentence()));
         QCOMPARE(view<ui::PhaseBar>().parts().front().length, 3500ms);
         QCOMPARE(view<ui::Headline>().toldOutage(), &session().index().timeline().outages().front());
         QVERIFY(view<ui::Headline>().findChild<QPushButton*>()->isVisible() && costs.rowCount() == 6);
@@ -172,7 +180,8 @@ private Q_SLOTS:
         QTest::keyClick(&costs, Qt::Key_Escape);
         QVERIFY(!session().timeMarks().stretch());
         session().seek(3s);
-        QCOMPARE(names(), "No fault|Make the election timer of S1 expire|The disk of every node is stalled|Whole run");
+        QCOMPARE(names(),
+                 "No fault|Make the election timer of S1 expire|The disk of every node is stalled|Whole run");
         QCOMPARE(costs.item(3, ui::why::CostLine::Outage)->text(), "2 s");
     }
 

@@ -184,6 +184,7 @@ private Q_SLOTS:
     void injectFaults()
     {
         QVERIFY(m_shown->run("view.workspace.faults") && m_shown->startLab(troubledRun(), 3s));
+        QVERIFY(m_shown->run("view.dock.events"));
         const int faults = static_cast<int>(m_shown->window.session().state().faults.size());
         QCOMPARE(faults, 6);
         check("faults", [&] {

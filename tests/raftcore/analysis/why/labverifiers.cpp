@@ -367,7 +367,8 @@ std::pair<Duration, std::ptrdiff_t> serviceWith(In s, const Symptom& symptom, co
     const auto& leaders = timeline.leadership().reigns();
     return {timeInOutages(timeline.outages(), {}, until) + (leaders.empty() ? until : leaders.front().from),
             std::ranges::count_if(timeline.replies(), [until](const raft::index::ReplyMark& each) {
-                return each.op == ClientOp::Append && each.outcome == Outcome::Ok && each.at - each.took <= until;
+                return each.op == ClientOp::Append && each.outcome == Outcome::Ok
+                    && each.at - each.took <= until;
             })};
 }
 

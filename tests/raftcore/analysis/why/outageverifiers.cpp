@@ -22,7 +22,8 @@ Phases checkedPhases(In s, Time from)
     const rawaccounts::Run raw(s.run);
     const Phases phases = phasesOf(index.timeline(), *outage, s.now);
     const auto isTrue = [&](const raft::index::Phase& phase) { return raw.checkPhase(phase).isEmpty(); };
-    return raw.checkOutage(from, outage->until).isEmpty() && std::ranges::all_of(phases, isTrue) ? phases : Phases();
+    return raw.checkOutage(from, outage->until).isEmpty() && std::ranges::all_of(phases, isTrue) ? phases
+                                                                                                 : Phases();
 }
 
 // The time in each kind of phase, the longest first.
@@ -34,6 +35,7 @@ std::vector<Duration> totalsIn(const Phases& phases, const Spent& told)
     if (std::ranges::any_of(told, [&](const auto& part) { return totals[part.kind] != part.length; }))
         return {};
     std::vector<Duration> lengths;
+    lengths.reserve(totals.size());
     for (const auto& [kind, length] : totals)
         lengths.push_back(length);
     std::ranges::sort(lengths, std::greater());
@@ -50,8 +52,10 @@ bool isLongestUntil(In s, Time from, const Spent& part, Time until)
 // The node has run from the beginning of the fault to its end, and has not written.
 bool hasNotWritten(In s, Id id, At began)
 {
-    const auto ends = s.find<FaultHealed>({}, began.n, UINT64_MAX, [&](auto& each) { return each.id == s.as<FaultBegan>(began.n)->id; });
-    return !ends.empty() && s.stateAfter(ends.front()).node(id)->up && s.find<WriteStarted>(id, began.n, ends.front()).empty();
+    const auto ends = s.find<FaultHealed>(
+        {}, began.n, UINT64_MAX, [&](auto& each) { return each.id == s.as<FaultBegan>(began.n)->id; });
+    return !ends.empty() && s.stateAfter(ends.front()).node(id)->up
+        && s.find<WriteStarted>(id, began.n, ends.front()).empty();
 }
 
 } // namespace
@@ -64,7 +68,9 @@ void Verifiers::addOutageFacts()
     add(says::outageLasted, [](In s, Duration length, Instant from, Instant until, const Spent& longest) {
         return until.time == from.time + length && isLongestUntil(s, from.time, longest, until.time);
     });
-    add(says::outageLasts, [](In s, Instant from, const Spent& longest) { return isLongestUntil(s, from.time, longest, s.now); });
+    add(says::outageLasts, [](In s, Instant from, const Spent& longest) {
+        return isLongestUntil(s, from.time, longest, s.now);
+    });
     add(says::restOfOutage, [](In s, const Spent& rest, Instant from) {
         return totalsIn(checkedPhases(s, from.time), rest).size() == rest.size() + 1;
     });
@@ -87,9 +93,14 @@ void Verifiers::addOutageFacts()
     });
     add(says::outageFollowed, [](In s, const Faults& faults, At at, Instant from) {
         return std::ranges::count(faults, s.as<FaultBegan>(at.n)->fault) > 0 && s.event(at.n).t <= from.time
-            && s.find<FaultBegan>({}, s.run->firstAtOrAfter(s.event(at.n).t + Duration(1)), s.run->firstAtOrAfter(from.time + Duration(1)) - 1, [&](auto& later) {
-                   return std::ranges::count(s.history.stateAt(from.time).faults, later.id, &ActiveFault::id) > 0;
-               }).empty();
+            && s.find<FaultBegan>({}, s.run->firstAtOrAfter(s.event(at.n).t + Duration(1)),
+                                  s.run->firstAtOrAfter(from.time + Duration(1)) - 1,
+                                  [&](auto& later) {
+                                      return std::ranges::count(s.history.stateAt(from.time).faults, later.id,
+                                                                &ActiveFault::id)
+                                          > 0;
+                                  })
+                   .empty();
     });
     add(says::roundsOutlastTimeout, [](In s, Count leaders, Duration round, Duration timeout, At at) {
         return s.find<RoleChanged>({}, 1, UINT64_MAX, [](auto& role) { return role.to == Role::Leader; })

@@ -219,8 +219,8 @@ private Q_SLOTS:
             R"(: 8\d\d ms while S2 denied its pre-vote, until S1 won; 2\d\d ms until S1 timed out.*with an election timeout of 150 ms to 300 ms, the longest)");
         row(three + "--link-delay 100ms@1s",
             R"(so far after the delay: .* S3 stepped down, .* more (elections?, and stepped down|leaders were lost))");
-        row(three + "--kill leader,for=100ms@1s", "after the crash of S3: 149 ms until S2 timed out\\.",
-            "restart");
+        row(three + "--kill leader,for=100ms@1s",
+            "after the crash of S3: 149 ms until S2 timed out\\. Then S2 won term 2", "restart");
         row(three + "--rules basic --append 30/s --delay 1ms --cut S3->S1,for=500ms@1s",
             "2 terms lost for an outdated log.* The higher term of S1 deposed S3");
         row(three + "--members-single S1,S2@1s",
@@ -238,7 +238,7 @@ private Q_SLOTS:
         row(three + "--rules basic --append 30/s --loss 40%,for=2s@1s",
             "How does the packet loss affect the cluster\\?\n40% packet loss on all links: no outage");
         row("--election 2s-3s --append 50/s --kill S2@1s --transfer S2@2s",
-            R"(No commits for 3(\.\d+)? s after the leadership transfer: .* for the transfer to S2)");
+            R"(No commits for 3(\.\d+)? s after the leadership transfer: .* for the transfer to S2, which was given up)");
         row("--rules basic --isolate S1,for=2s@1s",
             "S1 raised its term while it was cut off, came back, and deposed S4");
         row("--rules basic --append 60/s --kill S1,for=2s@200ms --kill S2@2190ms --kill leader@2200ms",
@@ -253,6 +253,9 @@ private Q_SLOTS:
         row("--nodes 3 --append 30/s --cut S3->S1,for=200ms,every=500ms,times=4@1s --cut "
             "S1->S3,for=200ms,every=500ms,times=4@1s",
             "\nS. ↔ S. cut, 4 times: no outage");
+        row("--append 20/s --slow-node leader=100ms,for=3s@1s", "waiting for the slowed S4");
+        row("--loss 70%,for=3s@1s --skew S2=1s@1001ms --append 20/s",
+            R"(after 70% packet loss.*ahead \(also: 70% packet loss)", "clock skew");
         row("--rules basic --cut followers->leader@1s", "while the heartbeats of S4 held back an election");
     }
 
