@@ -139,6 +139,7 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&session, &Session::opened, this, &CostsPanel::forgetRun);
     connect(&session, &Session::refreshed, this, &CostsPanel::dropChoiceAfterCommand);
     connect(&session, &Session::refreshed, this, &CostsPanel::refresh);
+    connect(&session, &Session::transportChanged, this, &CostsPanel::refresh);
     connect(&session.timeMarks(), &TimeMarks::changed, this, &CostsPanel::showChoice);
     connect(&themes, &ThemeManager::changed, this, &CostsPanel::refill);
     connect(this, &QTableWidget::itemSelectionChanged, this,
@@ -228,8 +229,12 @@ void CostsPanel::refresh()
     }
     fill(rowCount() - 1, why::totalOf(m_costs), false);
     const bool hasHanging = std::ranges::any_of(m_costs, [](const Cost& cost) { return cost.hanging > 0; });
-    // It stays once it is needed, so that the names do not jump with each late reply.
-    setColumnHidden(CostLine::Hanging, !hasHanging && (before.empty() || isColumnHidden(CostLine::Hanging)));
+    // It stays for a while, so that the names do not jump with each late reply.
+    constexpr std::chrono::seconds stays{5};
+    if (hasHanging)
+        m_hangingShown.setRemainingTime(stays);
+    setColumnHidden(CostLine::Hanging,
+                    !hasHanging && (m_hangingShown.hasExpired() || !m_session.isRunning()));
     fitColumns();
     showChoice();
     if (isAtEnd && m_costs.size() > before.size())

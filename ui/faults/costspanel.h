@@ -5,6 +5,8 @@
 
 #include "raftcore/analysis/why/costwords.h"
 
+#include <QDeadlineTimer>
+
 namespace ui {
 
 class Session;
@@ -45,7 +47,8 @@ private:
     raft::index::CostLedger m_ledger;
     raft::index::Costs m_costs;           // as they are shown
     std::optional<std::size_t> m_highest; // the row that has cost most
-    std::uint64_t m_chosenAfter = 0;      // the run's last event when a row was chosen
+    QDeadlineTimer m_hangingShown;
+    std::uint64_t m_chosenAfter = 0; // the run's last event when a row was chosen
 };
 
 } // namespace ui

@@ -241,12 +241,11 @@ void TimelinePainter::drawFault(const FaultShape& shape)
     m_painter.setPen(Qt::NoPen);
     m_painter.setBrush(mixed(m_theme.color(ColorRole::Surface), color, m_theme.isDark() ? 0.26 : 0.2));
     m_painter.drawRoundedRect(rect, corner, corner);
-    // Its beginning is an edge: that is when a person did it. What has ended has another edge.
+    if (!shape.period.isFirst) // Further edges would cross its name.
+        return;
     m_painter.setBrush(color);
     const double edge = std::min(rect.width(), m_theme.scaled(2));
     m_painter.drawRoundedRect(QRectF(rect.left(), rect.top(), edge, rect.height()), edge / 2, edge / 2);
-    if (shape.period.to && rect.width() > 3 * edge)
-        m_painter.drawRoundedRect(QRectF(rect.right() - edge, rect.top(), edge, rect.height()), edge / 2, edge / 2);
 }
 
 // It runs on until the next action in its lane.

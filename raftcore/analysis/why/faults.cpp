@@ -108,9 +108,6 @@ void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault,
     };
     if (std::ranges::any_of(voters, missesOnlyHeartbeats))
         tellWhoHears(draft, leader);
-    else if (evidence.run.timeline().actions().all()[cost.action].faults.size() == 1
-             && std::ranges::count(voters, &fault.fault, &raft::index::NodeObstacle::fault) == 0)
-        tellFault(draft, fault.fault);
     tellObstacles(draft, leader.id, voters);
     // With a later change, what has happened since may not be this fault's doing.
     if (evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event)
@@ -132,7 +129,7 @@ void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault,
 void answerFault(Draft& draft, const FaultSpan& span)
 {
     const Cost cost = draft.evidence.costs().at(span.action);
-    draft.say(says::actionCost(cost));
+    draft.say(says::actionCost(cost), draft.evidence.run.timeline().actions().all()[span.action].faults);
     const auto fault = std::ranges::find(draft.state.faults, span.id, &ActiveFault::id);
     if (fault == draft.state.faults.end())
         return tellEndedFault(draft, span, cost);

@@ -173,17 +173,19 @@ Text ofElections(const Timeline& timeline, const raft::index::Phases& phases)
 
 Words ofCommits(const raft::index::Phases& phases)
 {
-    std::set<NodeId> disks;
+    std::set<NodeId> disks, nodes;
     bool hasLinks = false;
     for (const Phase& phase : phases) {
         disks.insert(phase.wait.disks.begin(), phase.wait.disks.end());
-        hasLinks = hasLinks || !phase.wait.links.empty()
-            || (phase.wait.kind == Wait::Kind::Commit && !phase.wait.peer.isEmpty());
+        nodes.insert(phase.wait.slowNodes.begin(), phase.wait.slowNodes.end());
+        hasLinks = hasLinks || !phase.wait.links.empty();
     }
-    if (disks.empty() != hasLinks)
+    const bool hasNodes = !disks.empty() || !nodes.empty();
+    if (hasNodes == hasLinks)
         return {Tr::tr("waiting for disks and links", "2 s …"), Tr::tr("disks and links", "a phase")};
-    return hasLinks ? Words{Tr::tr("waiting for links", "2 s …"), Tr::tr("links", "a phase")}
-                    : ofCommit({.disks = {disks.begin(), disks.end()}});
+    return hasLinks
+        ? Words{Tr::tr("waiting for links", "2 s …"), Tr::tr("links", "a phase")}
+        : ofCommit({.disks = {disks.begin(), disks.end()}, .slowNodes = {nodes.begin(), nodes.end()}});
 }
 
 Words ofSeveral(const Timeline& timeline, const raft::index::Phases& phases, const Phase& longest)

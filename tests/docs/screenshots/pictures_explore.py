@@ -316,7 +316,7 @@ def scene_panels(studio):
     studio.key("alt+2")
     studio.take("workspace-faults")
     take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)
-    take_tabs((858, 258, 422, 452), 272, events=890, packets=1002, clients=1066, why=946)
+    take_tabs((858, 258, 422, 452), 272, events=946, packets=1060, clients=1124, why=1002)
     studio.take("panel-timeline", (270, 568, 586, 144))
     studio.key("alt+3")
     studio.key("ctrl+t")

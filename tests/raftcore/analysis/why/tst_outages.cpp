@@ -365,7 +365,7 @@ private Q_SLOTS:
             "S3,S2|others,for=1s@1.7s",
             2036, "", "without the delay", "crash");
         row("--seed 719 --isolate leader@1.1s --loss 20%,for=1s@1.5s --append 5/s", 2126, "",
-            "20% packet loss on all links: no outage", "Requests");
+            "(also: S3 cut off from the rest): no outage", "Requests");
         row("--seed 701 --rules basic --partition S2,S5|others,for=700ms@1.1s --partition S4,S3|others@2.5s "
             "--append 5/s",
             3508, "S1", "without the partition at 1.100 s", "the partition,");
