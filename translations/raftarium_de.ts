@@ -30395,11 +30395,11 @@ ab %2</translation>
         <translation>%1</translation>
     </message>
     <message>
-        <source>Nothing was committed for %1, from %2 to %3, and the longest part was %4.</source>
+        <source>Nothing was committed for %1, from %2 to %3; the longest part was %4.</source>
         <translation>%1 lang wurde nichts committet, von %2 bis %3; der längste Teil: %4.</translation>
     </message>
     <message>
-        <source>Nothing has been committed since %1, and the longest part so far is %2.</source>
+        <source>Nothing has been committed since %1; the longest part so far is %2.</source>
         <translation>Seit dem Zeitpunkt %1 wurde nichts committet; der bisher längste Teil: %2.</translation>
     </message>
     <message>

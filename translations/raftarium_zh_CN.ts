@@ -30297,11 +30297,11 @@ since %2</source>
         <translation>%1</translation>
     </message>
     <message>
-        <source>Nothing was committed for %1, from %2 to %3, and the longest part was %4.</source>
+        <source>Nothing was committed for %1, from %2 to %3; the longest part was %4.</source>
         <translation>从 %2 到 %3，有 %1 没有提交，其中最长的一段是：%4。</translation>
     </message>
     <message>
-        <source>Nothing has been committed since %1, and the longest part so far is %2.</source>
+        <source>Nothing has been committed since %1; the longest part so far is %2.</source>
         <translation>自 %1 起没有任何提交，目前最长的一段是：%2。</translation>
     </message>
     <message>

@@ -549,11 +549,10 @@ inline const Fact<Duration, At> slowestReply{
 
 inline const Fact<raft::index::Cost> actionCost{RAFT_TRANSLATE_NOOP("ui::why", "%1")};
 inline const Fact<Duration, Instant, Instant, Spent> outageLasted{
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "Nothing was committed for %1, from %2 to %3, and the longest part was %4."),
+    RAFT_TRANSLATE_NOOP("ui::why", "Nothing was committed for %1, from %2 to %3; the longest part was %4."),
     Blocks};
 inline const Fact<Instant, Spent> outageLasts{
-    RAFT_TRANSLATE_NOOP("ui::why", "Nothing has been committed since %1, and the longest part so far is %2."),
+    RAFT_TRANSLATE_NOOP("ui::why", "Nothing has been committed since %1; the longest part so far is %2."),
     Blocks};
 inline const Fact<Spent, Instant> restOfOutage{RAFT_TRANSLATE_NOOP("ui::why", "The rest: %1.")};
 inline const Fact<NodeId, At> removedWithoutTransfer{

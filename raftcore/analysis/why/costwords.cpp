@@ -40,8 +40,13 @@ Text othersOf(const Timeline& timeline, const Cost& cost)
     constexpr std::size_t maxNamed = 2; // A row has no room for more.
     TextList names;
     for (const std::size_t other :
-         std::span(cost.alsoActive).last(std::min(cost.alsoActive.size(), maxNamed)))
-        names.push_back(nameOf(timeline, timeline.actions().all()[other]));
+         std::span(cost.alsoActive).last(std::min(cost.alsoActive.size(), maxNamed))) {
+        const raft::index::Action& action = timeline.actions().all()[other];
+        names.push_back(nameOf(timeline,
+                               raft::index::Action{.from = action.from,
+                                                   .faults = action.faults,
+                                                   .dataCenters = action.dataCenters}));
+    }
     if (const std::size_t more = cost.alsoActive.size() - names.size(); more > 0)
         names.push_back(Tr::tr("%1 more", "faults").arg(more));
     return names.empty() ? Text()

@@ -266,7 +266,10 @@ Account Draft::finish()
         else
             ofLab.push_back(std::move(*repair));
     }
-    reasons.resize(std::min(reasons.size(), Account::maxReasons - ofLab.size()));
+    // A row that names other faults is as long as two reasons.
+    const bool hasLongRow = beginsWithRow()
+        && !m_account.verdict->first<raft::index::Cost>()->alsoActive.empty() && !ofLab.empty();
+    reasons.resize(std::min(reasons.size(), Account::maxReasons - ofLab.size() - (hasLongRow ? 1 : 0)));
     reasons.insert(reasons.end(), ofLab.begin(), ofLab.end());
     if (!m_account.verdict && m_account.limits.empty())
         limit(Tr::tr("This run does not record the answer."));

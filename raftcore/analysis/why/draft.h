@@ -14,6 +14,10 @@ public:
     explicit Draft(const Evidence& of);
 
     void say(Claim claim, Faults restates = {});
+    [[nodiscard]] bool beginsWithRow() const
+    {
+        return m_account.verdict && m_account.verdict->kind == &says::actionCost;
+    }
     void limit(const Text& sentence);
     void withholdVerdict(const Text& why);
 

@@ -27,7 +27,8 @@ void tellTrigger(Draft& draft, const Outage& outage)
     const Faults faults = faultsBegunAt(timeline, trigger.at);
     const auto& repeat =
         std::ranges::lower_bound(timeline.faults(), trigger.event, {}, &FaultSpan::began)->repeat;
-    draft.say(says::outageFollowed(faults, {trigger.event}, {outage.from}));
+    draft.say(says::outageFollowed(faults, {trigger.event}, {outage.from}),
+              draft.beginsWithRow() ? faults : Faults());
     const Duration timeout = draft.state.tuning.electionTimeoutMax;
     const Count leaders = draft.evidence.all(raft::index::Milestone::Leader).countUpTo(draft.state.n);
     if (repeat && repeat->every > Duration() && repeat->lasts > timeout && outage.won && leaders > 2)
