@@ -110,7 +110,7 @@ void PhaseBar::drawWords(QPainter& painter, const why::PhaseWords& part, const Q
 {
     const Theme& theme = m_themes.theme();
     const QFontMetricsF strong(theme.font(FontRole::SmallStrong)), plain(theme.font(FontRole::Small));
-    const QColor onBar = colorOf(part, theme).lightnessF() < 0.5 ? Qt::white : Qt::black;
+    const QColor onBar = theme.textOn(colorOf(part, theme));
     const auto draw = [&](QPointF at, const QString& words, bool isLength) {
         if (at.x() + (isLength ? strong : plain).horizontalAdvance(words) > room.right())
             return false;

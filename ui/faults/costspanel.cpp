@@ -30,9 +30,9 @@ QString asToolTip(const QString& words)
     return Qt::convertFromPlainText(words, Qt::WhiteSpaceNormal);
 }
 
-class CellDelegate : public QStyledItemDelegate {
+class CostDelegate : public QStyledItemDelegate {
 public:
-    CellDelegate(const ThemeManager& themes, QTableView* table)
+    CostDelegate(const ThemeManager& themes, QTableView* table)
         : QStyledItemDelegate(table)
         , m_themes(themes)
         , m_table(table)
@@ -59,10 +59,10 @@ private:
 };
 
 // A name wraps, and the other faults stand below it in small print.
-class NameDelegate : public CellDelegate {
+class NameDelegate : public CostDelegate {
 public:
     static constexpr int othersRole = Qt::UserRole;
-    using CellDelegate::CellDelegate;
+    using CostDelegate::CostDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
@@ -91,9 +91,9 @@ public:
 };
 
 // Figures stand in the line of the name's first words.
-class FigureDelegate : public CellDelegate {
+class FigureDelegate : public CostDelegate {
 public:
-    using CellDelegate::CellDelegate;
+    using CostDelegate::CostDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {

@@ -225,7 +225,11 @@ QColor Theme::termFill(std::uint64_t term) const
 
 QColor Theme::termText(std::uint64_t term) const
 {
-    const QColor ground = termColor(term);
+    return textOn(termColor(term));
+}
+
+QColor Theme::textOn(const QColor& ground) const
+{
     // Colours of middle luminance need ink that is darker than the light theme's text.
     const QColor dark = isDark() ? color(ColorRole::AccentText) : QColor(8, 12, 16);
     const QColor light = isDark() ? color(ColorRole::Text) : color(ColorRole::AccentText);

@@ -142,6 +142,8 @@ public:
     [[nodiscard]] QColor termText(std::uint64_t term) const;
     /// Text on termFill(term), 4.5:1.
     [[nodiscard]] QColor termFillText(std::uint64_t term) const;
+    /// The dark or the light ink, whichever is easier to read on this opaque ground.
+    [[nodiscard]] QColor textOn(const QColor& ground) const;
     [[nodiscard]] static constexpr int termCycle() { return 8; }
 
     [[nodiscard]] QFont font(FontRole role) const;

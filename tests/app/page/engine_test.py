@@ -71,6 +71,16 @@ class Engine(CourseTest):
         self.open(self.course, address.split("#")[1])
         self.assertEqual(self.find("#events").text, shown)
 
+    def test_an_outage_ends_with_its_headline(self):
+        self.open(self.course, "nodes=5&rules=standard&seed=1")
+        self.play_until(lambda: self.with_role("leader"))
+        self.press("a")
+        self.play_until(lambda: all(log == ["set x 1"] for log in self.logs().values()))
+        leader = self.with_role("leader")[0]
+        self.press("l")
+        self.play_until(lambda: "No commits" in self.find("#events").text)
+        self.assertRegex(self.find("#caption .text").text, rf"No commits for \d+\sms after the crash of {leader}\.$")
+
     def click_ring(self, node, kind="mouse"):
         self.browser.execute_script("scrollTo(0, 0)")
         self.tap(f"[data-node={node}] .ring .sign", kind)
@@ -101,7 +111,8 @@ class Engine(CourseTest):
         self.press("l")
         self.assertGreater(self.find("#stage").rect["height"], height + 40)
         self.click_ring("S3")
-        self.play_until(lambda: "S3 becomes leader" in self.find("#caption").text)
+        self.play_until(lambda: "No commits for" in self.find("#caption").text)
+        self.assertEqual(self.with_role("leader"), ["S3"])
 
     def test_what_release_0_5_0_wrote_replays_as_before(self):
         """Each file pins a timeout that would depose the leader if it counted from the next reset of the timer."""

@@ -165,6 +165,7 @@ private Q_SLOTS:
         session().submit(command::KillLeader{});
         m_shown->window.keeper().lab()->runTo(5s);
         QTRY_VERIFY_WITH_TIMEOUT(session().playhead() == 5s, patienceMs);
+        Q_EMIT session().refreshed(); // The menu goes by the sentence, which follows the playhead.
         QVERIFY(m_shown->run("cluster.experiments") && finishes() && says("At 3.000 s"));
     }
 
