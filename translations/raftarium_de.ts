@@ -20645,6 +20645,10 @@ hat Index %1 und Term %2</translation>
         <source>%1 without a known leader so far</source>
         <translation>bisher %1 ohne bekannten Leader</translation>
     </message>
+    <message>
+        <source>so far: %1</source>
+        <translation>bisher: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PacketsModel</name>
@@ -30649,14 +30653,14 @@ ab %2</translation>
         <translation>zu wenige Stimmen</translation>
     </message>
     <message>
-        <source>while %1 denied its pre-vote</source>
+        <source>while %1 denied pre-votes</source>
         <comment>2 s …</comment>
-        <translation>ohne das Pre-Vote von %1</translation>
+        <translation>mit Pre-Votes, die %1 ablehnte</translation>
     </message>
     <message>
-        <source>while %1 denied its pre-vote, until %2 won</source>
+        <source>while %1 denied pre-votes, until %2 won</source>
         <comment>2 s …</comment>
-        <translation>ohne das Pre-Vote von %1, bis %2 gewann</translation>
+        <translation>mit Pre-Votes, die %1 ablehnte, bis %2 gewann</translation>
     </message>
     <message>
         <source>pre-vote denied</source>

@@ -20594,6 +20594,10 @@ index %1 and term %2</source>
         <source>%1 without a known leader so far</source>
         <translation>至今共 %1 没有已知的领导者</translation>
     </message>
+    <message>
+        <source>so far: %1</source>
+        <translation>到目前为止：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PacketsModel</name>
@@ -30547,12 +30551,12 @@ since %2</source>
         <translation>票数不足</translation>
     </message>
     <message>
-        <source>while %1 denied its pre-vote</source>
+        <source>while %1 denied pre-votes</source>
         <comment>2 s …</comment>
         <translation>%1 拒绝预投票</translation>
     </message>
     <message>
-        <source>while %1 denied its pre-vote, until %2 won</source>
+        <source>while %1 denied pre-votes, until %2 won</source>
         <comment>2 s …</comment>
         <translation>%1 拒绝预投票，直到 %2 当选</translation>
     </message>

@@ -49,8 +49,12 @@ std::vector<LeaderSpan> outageSpans(const PlotInput& input)
 
 QString outagesUntil(const PlotInput& input, Time time)
 {
-    return input.run.knowsOutages() ? QString(ui::why::outageTotals(input.run.timeline().outages(), time))
-                                    : OutagePlot::tr("%1 without a known leader so far").arg(text::duration(downtimeOf(claimsOf(input), time).total));
+    if (!input.run.knowsOutages())
+        return OutagePlot::tr("%1 without a known leader so far").arg(text::duration(downtimeOf(claimsOf(input), time).total));
+    const QString totals = ui::why::outageTotals(input.run.timeline().outages(), time);
+    const raft::index::Outages& all = input.run.timeline().outages();
+    const bool drawsMore = !all.empty() && time < all.back().until.value_or(input.until);
+    return drawsMore ? OutagePlot::tr("so far: %1").arg(totals) : totals;
 }
 
 } // namespace

@@ -124,9 +124,10 @@ void PhaseBar::drawWords(QPainter& painter, const why::PhaseWords& part, const Q
     const QPointF first(room.left(), room.top() + strong.ascent());
     const QPointF second = first
         + (hasTwoLines ? QPointF(0, plain.height()) : QPointF(strong.horizontalAdvance(length + u' '), 0));
-    if (draw(second, part.clause, false) || draw(second, part.brief, false) || hasTwoLines
-        || !draw(first, part.brief, false))
+    if (draw(second, part.clause, false) || draw(second, part.brief, false) || hasTwoLines)
         draw(first, length, true);
+    else
+        draw(first, part.brief, false);
 }
 
 void PhaseBar::paintEvent(QPaintEvent* /*event*/)

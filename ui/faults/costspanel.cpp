@@ -30,85 +30,93 @@ QString asToolTip(const QString& words)
     return Qt::convertFromPlainText(words, Qt::WhiteSpaceNormal);
 }
 
+// A name wraps, and the other faults stand below it in small print. Figures stand in the line of its first words.
+// If that leaves the name too little room, it takes the row's whole width, and they get a line below it.
 class CostDelegate : public QStyledItemDelegate {
 public:
+    static constexpr int othersRole = Qt::UserRole;
+
     CostDelegate(const ThemeManager& themes, QTableView* table)
         : QStyledItemDelegate(table)
         , m_themes(themes)
         , m_table(table)
     { }
 
-protected:
-    // A line sets off the totals. Returns the cell's font.
-    QFont drawGround(QPainter& painter, QStyleOptionViewItem option, const QModelIndex& index) const
-    {
-        initStyleOption(&option, index);
-        option.text.clear();
-        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &option, &painter, m_table);
-        if (index.row() > 0 && index.row() == index.model()->rowCount() - 1)
-            painter.fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 1)),
-                             theme().color(ColorRole::Outline));
-        return option.font;
-    }
-    [[nodiscard]] const Theme& theme() const { return m_themes.theme(); }
-    [[nodiscard]] int widthOf(const QModelIndex& index) const { return m_table->columnWidth(index.column()); }
-
-private:
-    const ThemeManager& m_themes;
-    const QTableView* m_table;
-};
-
-// A name wraps, and the other faults stand below it in small print.
-class NameDelegate : public CostDelegate {
-public:
-    static constexpr int othersRole = Qt::UserRole;
-    using CostDelegate::CostDelegate;
-
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        const QFont font = drawGround(*painter, option, index);
-        QRect area = option.rect.adjusted(cellPadding, cellPadding, 0, -cellPadding);
-        painter->setFont(font);
-        painter->setPen(theme().color(ColorRole::Text));
-        painter->drawText(area, Qt::TextWordWrap, index.data().toString());
-        painter->setFont(theme().font(FontRole::Caption));
-        painter->setPen(theme().color(ColorRole::TextMuted));
-        painter->drawText(area, Qt::AlignBottom,
-                          painter->fontMetrics().elidedText(index.data(othersRole).toString(), Qt::ElideRight,
-                                                            area.width()));
+        painter->save();
+        painter->setClipRect(option.rect);
+        drawGround(*painter, option, index);
+        const QRect inner = option.rect.adjusted(0, cellPadding, -cellPadding, -cellPadding);
+        if (index.column() == CostLine::Name || isStacked())
+            drawName(*painter, index.siblingAtColumn(CostLine::Name),
+                     QRect(m_table->columnViewportPosition(CostLine::Name) + cellPadding, inner.top(),
+                           widthOfName(), inner.height() - heightBelowName()));
+        if (index.column() != CostLine::Name) {
+            painter->setFont(index.data(Qt::FontRole).value<QFont>());
+            painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
+            painter->drawText(inner, int{Qt::AlignRight} | (isStacked() ? Qt::AlignBottom : Qt::AlignTop),
+                              index.data().toString());
+        }
+        painter->restore();
     }
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
                                  const QModelIndex& index) const override
     {
-        const int width = widthOf(index) - cellPadding;
+        if (index.column() != CostLine::Name)
+            return {};
         const QFontMetrics name(index.data(Qt::FontRole).value<QFont>()),
             others(theme().font(FontRole::Caption));
-        return {width,
-                name.boundingRect(QRect(0, 0, width, 0), Qt::TextWordWrap, index.data().toString()).height()
-                    + (index.data(othersRole).toString().isEmpty() ? 0 : others.height()) + 2 * cellPadding};
+        return {widthOfName(),
+                name.boundingRect(QRect(0, 0, widthOfName(), 0), Qt::TextWordWrap, index.data().toString())
+                        .height()
+                    + (index.data(othersRole).toString().isEmpty() ? 0 : others.height()) + heightBelowName()
+                    + 2 * cellPadding};
     }
-};
 
-// Figures stand in the line of the name's first words.
-class FigureDelegate : public CostDelegate {
-public:
-    using CostDelegate::CostDelegate;
-
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+private:
+    [[nodiscard]] const Theme& theme() const { return m_themes.theme(); }
+    [[nodiscard]] bool isStacked() const
     {
-        const QFont font = drawGround(*painter, option, index);
-        painter->setFont(font);
-        painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
-        painter->drawText(option.rect.adjusted(0, cellPadding, -cellPadding, 0),
-                          Qt::AlignRight | Qt::AlignTop, index.data().toString());
+        constexpr double narrowestName = 130;
+        return m_table->columnWidth(CostLine::Name) < theme().scaled(narrowestName);
+    }
+    [[nodiscard]] int widthOfName() const
+    {
+        return isStacked() ? m_table->viewport()->width() - 2 * cellPadding
+                           : m_table->columnWidth(CostLine::Name) - cellPadding;
+    }
+    [[nodiscard]] int heightBelowName() const
+    {
+        return isStacked() ? QFontMetrics(theme().font(FontRole::SmallStrong)).height() : 0;
     }
 
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
-                                 const QModelIndex& /*index*/) const override
+    // A line sets off the totals, and each row of two lines.
+    void drawGround(QPainter& painter, QStyleOptionViewItem option, const QModelIndex& index) const
     {
-        return {};
+        initStyleOption(&option, index);
+        option.text.clear();
+        m_table->style()->drawControl(QStyle::CE_ItemViewItem, &option, &painter, m_table);
+        if (index.row() > 0 && (isStacked() || index.row() == index.model()->rowCount() - 1))
+            painter.fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 1)),
+                             theme().color(ColorRole::Outline));
     }
+
+    void drawName(QPainter& painter, const QModelIndex& name, const QRect& area) const
+    {
+        painter.setFont(name.data(Qt::FontRole).value<QFont>());
+        painter.setPen(theme().color(ColorRole::Text));
+        painter.drawText(area, Qt::TextWordWrap, name.data().toString());
+        painter.setFont(theme().font(FontRole::Caption));
+        painter.setPen(theme().color(ColorRole::TextMuted));
+        painter.drawText(
+            area, Qt::AlignBottom,
+            painter.fontMetrics().elidedText(name.data(othersRole).toString(), Qt::ElideRight, area.width()));
+    }
+
+    const ThemeManager& m_themes;
+    const QTableView* m_table;
 };
 
 } // namespace
@@ -126,8 +134,7 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     setShowGrid(false);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
-    setItemDelegate(new FigureDelegate(themes, this));
-    setItemDelegateForColumn(CostLine::Name, new NameDelegate(themes, this));
+    setItemDelegate(new CostDelegate(themes, this));
     verticalHeader()->hide();
     verticalHeader()->setMinimumSectionSize(1);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
@@ -185,7 +192,7 @@ void CostsPanel::fill(int row, const CostLine& line, bool isStrong)
     const Theme& theme = m_themes.theme();
     const QTableWidgetItem* name = item(row, CostLine::Name);
     const bool keepsHeight = name != nullptr && name->text() == QString(line.cells[CostLine::Name])
-        && name->data(NameDelegate::othersRole) == QString(line.others)
+        && name->data(CostDelegate::othersRole) == QString(line.others)
         && name->font() == theme.font(isStrong ? FontRole::SmallStrong : FontRole::Small);
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
         const auto column = static_cast<int>(i);
@@ -197,11 +204,13 @@ void CostsPanel::fill(int row, const CostLine& line, bool isStrong)
         cell.setForeground(theme.color(line.isHarm.at(i) ? ColorRole::Fault : ColorRole::Text));
     }
     QTableWidgetItem& first = *item(row, CostLine::Name);
-    first.setData(NameDelegate::othersRole, QString(line.others));
+    first.setData(CostDelegate::othersRole, QString(line.others));
     first.setData(Qt::AccessibleDescriptionRole, QString(line.others));
     first.setToolTip(line.others.isEmpty() ? QString() : asToolTip(line.others));
-    if (!keepsHeight)
+    if (!keepsHeight) {
         resizeRowToContents(row);
+        viewport()->update(); // The name may reach across the other cells.
+    }
 }
 
 void CostsPanel::refresh()
@@ -257,11 +266,13 @@ void CostsPanel::fitColumns()
         setColumnWidth(column, width);
         rest -= isColumnHidden(column) ? 0 : width;
     }
-    if (const int name = std::max(rest, static_cast<int>(theme.scaled(80)));
-        name != columnWidth(CostLine::Name)) {
+    if (const int name = std::max(rest, 1); name != columnWidth(CostLine::Name)) {
         setColumnWidth(CostLine::Name, name);
         resizeRowsToContents();
     }
+    const QString title = why::titlesOfCosts().cells[CostLine::Name];
+    if (QTableWidgetItem* header = horizontalHeaderItem(CostLine::Name))
+        header->setText(figures.horizontalAdvance(title) + 2 * cellPadding <= rest ? title : QString());
 }
 
 // The playhead stays, because moving it back would take the later rows away.

@@ -222,7 +222,12 @@ Hypothesis hypothesisFor(const Evidence& evidence, const Trouble& trouble)
         hypothesis.fork =
             std::min(hypothesis.fork, (suspect.isSetting() ? since : suspect.commands.front()) - 1);
     hypothesis.fork = std::max(hypothesis.fork, trouble.elected);
-    hypothesis.otherDice.electionMax = evidence.state.tuning.electionTimeoutMax + Duration(1);
+    // It is given to all nodes, and so would replace a node's own timeout.
+    const Duration longest = evidence.state.tuning.electionTimeoutMax;
+    if (std::ranges::all_of(evidence.state.nodes, [&](const NodeState& node) {
+            return evidence.state.tuningOf(node.id).electionTimeoutMax == longest;
+        }))
+        hypothesis.otherDice.electionMax = longest + Duration(1);
     hypothesis.timeout = usualTimeout(evidence);
     return hypothesis;
 }

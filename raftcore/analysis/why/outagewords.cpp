@@ -101,7 +101,10 @@ Text outageSentence(const Timeline& timeline, const Outage& outage, Time now)
     const Text phases = listOf(wordsOfTotals(timeline, all));
     Text words = phases.isEmpty() ? Tr::tr("%1.").arg(outageHeadline(timeline, outage, now))
                                   : Tr::tr("%1: %2.").arg(outageHeadline(timeline, outage, now), phases);
-    if (outage.losses.size() != 1 || outage.losses.front().how != LeaderLoss::How::Crashed)
+    const bool headlineTellsLoss = outage.losses.size() == 1
+        && outage.losses.front().how == LeaderLoss::How::Crashed
+        && outage.losses.front().at == outage.trigger.at;
+    if (!headlineTellsLoss)
         words = text::twoSentences(words, lossWords(outage, now));
     // Without delays, the election that ends it takes no time, and so is no phase.
     if (outage.won && outage.won->at == outage.until && outage.won->at <= now && !all.empty()

@@ -70,8 +70,8 @@ Words ofElection(const Timeline& timeline, const Phase& phase)
     if (isHeldUp && !phase.wait.peer.isEmpty()) {
         const Text voter = text::of(phase.wait.peer);
         return {phase.winner.isEmpty()
-                    ? Tr::tr("while %1 denied its pre-vote", "2 s …").arg(voter)
-                    : Tr::tr("while %1 denied its pre-vote, until %2 won", "2 s …").arg(voter, winner),
+                    ? Tr::tr("while %1 denied pre-votes", "2 s …").arg(voter)
+                    : Tr::tr("while %1 denied pre-votes, until %2 won", "2 s …").arg(voter, winner),
                 Tr::tr("pre-vote denied", "a phase")};
     }
     if (!phase.winner.isEmpty())
@@ -267,10 +267,16 @@ Text repairAt(const Timeline& timeline, Time time)
             restarted.push_back(down->node);
     }
     std::ranges::sort(restarted);
-    return restarted.size() == healed.size()
-        ? Tr::tr("the restart of %1", "after “until” or “after”").arg(nodesInRows(restarted))
-        : Tr::tr("the end of %1", "after “until” or “after”; faults, as after “without”")
-              .arg(faultNames(healed));
+    std::erase_if(healed,
+                  [](const trace::Fault& each) { return std::holds_alternative<trace::fault::Down>(each); });
+    TextList repairs;
+    if (!restarted.empty())
+        repairs.push_back(
+            Tr::tr("the restart of %1", "after “until” or “after”").arg(nodesInRows(restarted)));
+    if (!healed.empty())
+        repairs.push_back(Tr::tr("the end of %1", "after “until” or “after”; faults, as after “without”")
+                              .arg(faultNames(healed)));
+    return Text::list(repairs);
 }
 
 } // namespace ui::why

@@ -44,7 +44,7 @@ public:
             m_fork = 0;
             sets = curingSets();
         }
-        std::erase_if(sets, [this](const Set& set) { return harmsClients(set); });
+        std::erase_if(sets, [this](const Set& set) { return isLuckySetting(set) || harmsClients(set); });
         std::vector<Proof::Cure> found;
         std::ranges::transform(sets, std::back_inserter(found),
                                [this](const Set& set) { return fromTheStart(set); });
@@ -122,14 +122,40 @@ private:
         return changed.inOutages > control.inOutages || changed.writes < control.writes;
     }
 
+    [[nodiscard]] Duration mostIfCured(Duration control) const
+    {
+        return m_hypothesis.symptom.kind == Symptom::Kind::LongPhase ? 2 * control / 3 : control / 2;
+    }
+
     // The control forks at the same event, because the Lab repeats a live run only roughly from there on.
     bool cures(const Set& set, std::uint64_t fork)
     {
         const Duration control = lasts({}, fork);
-        const Duration most =
-            m_hypothesis.symptom.kind == Symptom::Kind::LongPhase ? 2 * control / 3 : control / 2;
-        return !set.empty() && control > m_hypothesis.symptom.tolerated && lasts(set, fork) <= most
-            && !failure;
+        return !set.empty() && control > m_hypothesis.symptom.tolerated
+            && lasts(set, fork) <= mostIfCured(control) && !failure;
+    }
+
+    // Any setting makes the nodes draw other timeouts, which alone shortens an unlucky election. So the setting must
+    // also beat the unchanged runs that only draw others.
+    bool isLuckySetting(const Set& set)
+    {
+        constexpr int throws = 4;
+        const Symptom& symptom = m_hypothesis.symptom;
+        const bool isOfElections = symptom.kind == Symptom::Kind::NoCommits
+            || (symptom.kind == Symptom::Kind::LongPhase
+                && symptom.phase == raft::index::Wait::Kind::Election);
+        if (!isOfElections || !m_hypothesis.suspects[set.front()].isSetting()
+            || m_hypothesis.otherDice == cluster::TimerChange())
+            return false;
+        for (int i = 0; i < throws && !failure; ++i) {
+            CureSearch again(m_hypothesis, m_run, m_progress, m_ofProgram);
+            again.m_timers = {.electionMax = m_hypothesis.otherDice.electionMax + Duration(i)};
+            const Duration unchanged = again.lasts({}, m_fork);
+            failure = again.failure;
+            if (lasts(set, m_fork) > mostIfCured(unchanged))
+                return true;
+        }
+        return false;
     }
 
     // Each suspect that is enough alone, and then those of the others that are enough together.

@@ -14,6 +14,7 @@
 #include "ui/faults/costspanel.h"
 #include "ui/timeline/timelineview.h"
 
+#include <QHeaderView>
 #include <QPushButton>
 #include <QTreeView>
 
@@ -183,6 +184,18 @@ private Q_SLOTS:
         QCOMPARE(names(),
                  "No fault|Make the election timer of S1 expire|The disk of every node is stalled|Whole run");
         QCOMPARE(costs.item(3, ui::why::CostLine::Outage)->text(), "2 s");
+    }
+
+    void aNarrowTableShowsEveryFigureAndGivesTheNamesItsWholeWidth()
+    {
+        ui::CostsPanel costs(session(), m_shown->looks.themes);
+        costs.resize(600, 600);
+        costs.show();
+        const int oneLine = costs.rowHeight(2);
+        costs.resize(300, 600);
+        QTRY_VERIFY(costs.rowHeight(2) > oneLine);
+        QVERIFY(costs.rowHeight(2) < 2 * oneLine);
+        QCOMPARE(costs.horizontalHeader()->length(), costs.viewport()->width());
     }
 
     void wasThatLuckStandsOnlyBesideAnOutage()

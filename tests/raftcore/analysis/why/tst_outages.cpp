@@ -216,7 +216,7 @@ private Q_SLOTS:
         };
         const QString three = "--nodes 3 --delay 0ms --jitter 0ms --disk-latency 0ms ";
         row(three + "--tune election=1s-2s@0.1s,node=S2 --kill leader@1s",
-            R"(: 8\d\d ms while S2 denied its pre-vote, until S1 won; 2\d\d ms until S1 timed out.*with an election timeout of 150 ms to 300 ms, the longest)");
+            R"(: 8\d\d ms while S2 denied pre-votes, until S1 won; 2\d\d ms until S1 timed out.*with an election timeout of 150 ms to 300 ms, the longest)");
         row(three + "--link-delay 100ms@1s",
             R"(so far after the delay: .* S3 stepped down, .* more (elections?, and stepped down|leaders were lost))");
         row(three + "--kill leader,for=100ms@1s",
@@ -256,6 +256,15 @@ private Q_SLOTS:
         row("--append 20/s --slow-node leader=100ms,for=3s@1s", "waiting for the slowed S4");
         row("--loss 70%,for=3s@1s --skew S2=1s@1001ms --append 20/s",
             R"(after 70% packet loss.*ahead \(also: 70% packet loss)", "clock skew");
+        row("--append 50/s --link-delay 10ms --disk-full leader@2s --disk-slow S1=1ms@2005ms",
+            "after the disk delay on S1: [^\n]* The leader S. crashed");
+        row("--append 20/s --disk-stall all,for=2s@1s --kill S1,for=1s@2s",
+            "until the restart of S1(,| and) the end of the disk stall");
+        for (const int seed : {48, 51, 83}) // PreVote shortens these only by drawing other timeouts.
+            row(QString("--seed %1 --rules basic --append 20/s --delay 12ms --jitter 3ms "
+                        "--kill leader,for=3s@1500ms")
+                    .arg(seed),
+                "the longest part was .* split vote", "PreVote");
         row("--rules basic --cut followers->leader@1s", "while the heartbeats of S4 held back an election");
     }
 
