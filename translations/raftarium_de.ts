@@ -20353,6 +20353,11 @@ hat Index %1 und Term %2</translation>
         <comment>the disk of …</comment>
         <translation>dem Leader</translation>
     </message>
+    <message>
+        <source>%1</source>
+        <comment>what you do, as the name of a row; add “you” if the verb needs it</comment>
+        <translation>Sie %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>

@@ -20302,6 +20302,11 @@ index %1 and term %2</source>
         <comment>the disk of …</comment>
         <translation>领导者</translation>
     </message>
+    <message>
+        <source>%1</source>
+        <comment>what you do, as the name of a row; add “you” if the verb needs it</comment>
+        <translation>%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>

@@ -259,7 +259,7 @@ void Headline::includeUntoldCommits(Event& commit)
 
 bool Headline::tellStep()
 {
-    const std::optional<StepSpan> step = m_session.isStepping() ? m_session.toldStep() : std::nullopt;
+    const std::optional<StepSpan> step = m_session.isStepping() && !m_session.timeMarks().row() ? m_session.toldStep() : std::nullopt;
     m_showsReasons = false;
     if (!step)
         return false;

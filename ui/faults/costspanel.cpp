@@ -13,6 +13,7 @@
 #include <QPainter>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
+#include <QTextDocument>
 
 #include <algorithm>
 
@@ -44,21 +45,31 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        painter->save();
-        painter->setClipRect(option.rect);
         drawGround(*painter, option, index);
-        const QRect inner = option.rect.adjusted(0, cellPadding, -cellPadding, -cellPadding);
-        if (index.column() == CostLine::Name || isStacked())
-            drawName(*painter, index.siblingAtColumn(CostLine::Name),
-                     QRect(m_table->columnViewportPosition(CostLine::Name) + cellPadding, inner.top(),
-                           widthOfName(), inner.height() - heightBelowName()));
-        if (index.column() != CostLine::Name) {
-            painter->setFont(index.data(Qt::FontRole).value<QFont>());
-            painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
-            painter->drawText(inner, int{Qt::AlignRight} | (isStacked() ? Qt::AlignBottom : Qt::AlignTop),
-                              index.data().toString());
-        }
-        painter->restore();
+        if (index.column() == CostLine::Name)
+            return;
+        painter->setFont(index.data(Qt::FontRole).value<QFont>());
+        painter->setPen(index.data(Qt::ForegroundRole).value<QBrush>().color());
+        painter->drawText(option.rect.adjusted(0, cellPadding, -cellPadding, -cellPadding),
+                          int{Qt::AlignRight} | (isStacked() ? Qt::AlignBottom : Qt::AlignTop),
+                          index.data().toString());
+    }
+
+    // It may reach across the other cells, so it is drawn after them.
+    void drawName(QPainter& painter, int row) const
+    {
+        const QModelIndex name = m_table->model()->index(row, CostLine::Name);
+        const QRect cell = m_table->visualRect(name);
+        const QRect area(cell.left() + cellPadding, cell.top() + cellPadding, widthOfName(),
+                         cell.height() - 2 * cellPadding - heightBelowName());
+        painter.setFont(name.data(Qt::FontRole).value<QFont>());
+        painter.setPen(theme().color(ColorRole::Text));
+        painter.drawText(area, Qt::TextWordWrap, name.data().toString());
+        painter.setFont(theme().font(FontRole::Caption));
+        painter.setPen(theme().color(ColorRole::TextMuted));
+        painter.drawText(
+            area, Qt::AlignBottom,
+            painter.fontMetrics().elidedText(name.data(othersRole).toString(), Qt::ElideRight, area.width()));
     }
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& /*option*/,
@@ -101,18 +112,6 @@ private:
         if (index.row() > 0 && (isStacked() || index.row() == index.model()->rowCount() - 1))
             painter.fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 1)),
                              theme().color(ColorRole::Outline));
-    }
-
-    void drawName(QPainter& painter, const QModelIndex& name, const QRect& area) const
-    {
-        painter.setFont(name.data(Qt::FontRole).value<QFont>());
-        painter.setPen(theme().color(ColorRole::Text));
-        painter.drawText(area, Qt::TextWordWrap, name.data().toString());
-        painter.setFont(theme().font(FontRole::Caption));
-        painter.setPen(theme().color(ColorRole::TextMuted));
-        painter.drawText(
-            area, Qt::AlignBottom,
-            painter.fontMetrics().elidedText(name.data(othersRole).toString(), Qt::ElideRight, area.width()));
     }
 
     const ThemeManager& m_themes;
@@ -282,6 +281,7 @@ void CostsPanel::choose(int row)
         return m_session.timeMarks().choose({});
     const Cost cost = m_costs[static_cast<std::size_t>(row)];
     m_chosenAfter = m_session.trace()->size();
+    m_chosenAt = m_session.state().n;
     m_session.timeMarks().choose(TimeMarks::Stretch(cost.from, cost.until), cost.action);
 }
 
@@ -297,14 +297,15 @@ void CostsPanel::showChoice()
     }
 }
 
-// The sentence under the picture tells a chosen row, and the user's next command needs that place.
+// The sentence under the picture tells a chosen row, and the user's next command or step needs that place.
 void CostsPanel::dropChoiceAfterCommand()
 {
     if (!m_session.timeMarks().row())
         return;
     const raft::index::EventSet commands(m_session.index().events(),
                                          &raft::index::EventClass::is<raft::trace::CommandGiven>);
-    if (commands.before(m_session.index().size() + 1) > m_chosenAfter)
+    if (commands.before(m_session.index().size() + 1) > m_chosenAfter
+        || (m_session.isStepping() && m_session.state().n != m_chosenAt))
         m_session.timeMarks().choose({});
 }
 
@@ -347,6 +348,16 @@ void CostsPanel::keyPressEvent(QKeyEvent* event)
         QTableWidget::keyPressEvent(event);
     else
         event->ignore();
+}
+
+void CostsPanel::paintEvent(QPaintEvent* event)
+{
+    QTableWidget::paintEvent(event);
+    const auto* delegate = dynamic_cast<const CostDelegate*>(itemDelegate());
+    QPainter painter(viewport());
+    for (int row = rowAt(event->rect().top());
+         row >= 0 && row < rowCount() && rowViewportPosition(row) <= event->rect().bottom(); ++row)
+        delegate->drawName(painter, row);
 }
 
 void CostsPanel::showEvent(QShowEvent* event)

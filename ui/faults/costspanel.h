@@ -25,6 +25,7 @@ Q_SIGNALS:
     void whyOfPeriodWanted(raft::Time from, raft::Time to);
 
 protected:
+    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -49,6 +50,7 @@ private:
     std::optional<std::size_t> m_highest; // the row that has cost most
     QDeadlineTimer m_hangingShown;
     std::uint64_t m_chosenAfter = 0; // the run's last event when a row was chosen
+    std::uint64_t m_chosenAt = 0;    // and the event at the playhead
 };
 
 } // namespace ui

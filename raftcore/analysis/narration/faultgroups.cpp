@@ -151,7 +151,9 @@ Text nameOfAction(const raft::index::Action& action, std::size_t nodeCount)
     else if (!action.faults.empty())
         parts.push_back(wordsOf(withDataCenters(action.faults, *action.dataCenters)));
     if (!action.commands.empty())
-        parts.push_back(wordsOfCommands(action.commands));
+        parts.push_back(
+            Narrator::tr("%1", "what you do, as the name of a row; add “you” if the verb needs it")
+                .arg(wordsOfCommands(action.commands)));
     return parts.empty() ? Narrator::tr("no fault", "the time before the first one")
                          : Text::join(parts, "; ");
 }

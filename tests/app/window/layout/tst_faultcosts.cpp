@@ -186,6 +186,19 @@ private Q_SLOTS:
         QCOMPARE(costs.item(3, ui::why::CostLine::Outage)->text(), "2 s");
     }
 
+    void aChosenRowIsToldUntilTheNextStep()
+    {
+        ui::CostsPanel costs(session(), m_shown->looks.themes);
+        costs.show();
+        session().seek(5s);
+        session().stepForward();
+        QTRY_VERIFY(session().isStepping() && !sentence().isEmpty() && costs.rowCount() == 4);
+        costs.selectRow(2);
+        QVERIFY2(sentence().startsWith("The disk of every node is stalled:"), qPrintable(sentence()));
+        session().stepForward();
+        QTRY_VERIFY(!sentence().startsWith("The disk") && !session().timeMarks().row());
+    }
+
     void aNarrowTableShowsEveryFigureAndGivesTheNamesItsWholeWidth()
     {
         ui::CostsPanel costs(session(), m_shown->looks.themes);
