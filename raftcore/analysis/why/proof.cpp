@@ -51,16 +51,17 @@ public:
         return found;
     }
 
-    Duration lasts(Set set, std::uint64_t fork)
+    // Throw 0 has the run's own timeouts, and each later one has others.
+    Duration lasts(Set set, std::uint64_t fork, int dice = 0)
     {
         std::ranges::sort(set);
-        const auto [known, isNew] = m_known.try_emplace({set, fork});
+        const auto [known, isNew] = m_known.try_emplace({set, fork, dice});
         if (failure || !isNew)
             return known->second;
         const Symptom& symptom = m_hypothesis.symptom;
         const Result<Duration> measured = m_ofProgram != nullptr
-            ? measureProgram(symptom, m_run, *m_ofProgram, changeOf(set, fork), m_progress)
-            : measure(symptom, m_run, changeOf(set, fork), remediesOf(set), m_progress);
+            ? measureProgram(symptom, m_run, *m_ofProgram, changeOf(set, fork, dice), m_progress)
+            : measure(symptom, m_run, changeOf(set, fork, dice), remediesOf(set), m_progress);
         if (measured)
             known->second = *measured;
         else
@@ -74,9 +75,11 @@ public:
 private:
     [[nodiscard]] bool isOfRemedies() const { return !m_hypothesis.suspects.front().remedy.empty(); }
 
-    [[nodiscard]] cluster::RunChange changeOf(const Set& set, std::uint64_t fork) const
+    [[nodiscard]] cluster::RunChange changeOf(const Set& set, std::uint64_t fork, int dice = 0) const
     {
-        cluster::RunChange change{.fork = fork, .last = m_hypothesis.lastCommand, .timers = m_timers};
+        cluster::RunChange change{.fork = fork, .last = m_hypothesis.lastCommand};
+        if (dice > 0)
+            change.timers.electionMax = m_hypothesis.otherDice.electionMax + Duration(dice - 1);
         for (const std::size_t each : set) {
             const Suspect& suspect = m_hypothesis.suspects[each];
             change.without.insert(change.without.end(), suspect.commands.begin(), suspect.commands.end());
@@ -128,11 +131,11 @@ private:
     }
 
     // The control forks at the same event, because the Lab repeats a live run only roughly from there on.
-    bool cures(const Set& set, std::uint64_t fork)
+    bool cures(const Set& set, std::uint64_t fork, int dice = 0)
     {
-        const Duration control = lasts({}, fork);
+        const Duration control = lasts({}, fork, dice);
         return !set.empty() && control > m_hypothesis.symptom.tolerated
-            && lasts(set, fork) <= mostIfCured(control) && !failure;
+            && lasts(set, fork, dice) <= mostIfCured(control) && !failure;
     }
 
     // Any setting makes the nodes draw other timeouts, which alone shortens an unlucky election. So the setting must
@@ -147,12 +150,8 @@ private:
         if (!isOfElections || !m_hypothesis.suspects[set.front()].isSetting()
             || m_hypothesis.otherDice == cluster::TimerChange())
             return false;
-        for (int i = 0; i < throws && !failure; ++i) {
-            CureSearch again(m_hypothesis, m_run, m_progress, m_ofProgram);
-            again.m_timers = {.electionMax = m_hypothesis.otherDice.electionMax + Duration(i)};
-            const Duration unchanged = again.lasts({}, m_fork);
-            failure = again.failure;
-            if (lasts(set, m_fork) > mostIfCured(unchanged))
+        for (int dice = 1; dice <= throws; ++dice) {
+            if (lasts(set, m_fork) > mostIfCured(lasts({}, m_fork, dice)))
                 return true;
         }
         return false;
@@ -191,14 +190,10 @@ private:
         if (m_hypothesis.otherDice == cluster::TimerChange()
             || std::ranges::count_if(found, isOfCommands) < 2)
             return;
-        CureSearch again(m_hypothesis, m_run, m_progress, m_ofProgram);
-        again.m_timers = m_hypothesis.otherDice;
         std::vector<Set> kept = found;
-        std::erase_if(kept, [&](const Set& set) { return isOfCommands(set) && !again.cures(set, m_fork); });
+        std::erase_if(kept, [&](const Set& set) { return isOfCommands(set) && !cures(set, m_fork, 1); });
         if (std::ranges::any_of(kept, isOfCommands))
             found = kept;
-        if (again.failure)
-            failure = again.failure;
     }
 
     // One of the changes may do harm: a membership change that is left out is never completed.
@@ -256,9 +251,8 @@ private:
     const std::function<bool(double)>& m_progress;
     const cluster::LabOptions* m_ofProgram;
     std::uint64_t m_fork;
-    cluster::TimerChange m_timers;
     std::optional<Service> m_control;
-    std::map<std::pair<Set, std::uint64_t>, Duration> m_known;
+    std::map<std::tuple<Set, std::uint64_t, int>, Duration> m_known;
 };
 
 } // namespace
