@@ -72,7 +72,7 @@ class Engine(CourseTest):
         self.assertEqual(self.find("#events").text, shown)
 
     def test_an_outage_ends_with_its_headline(self):
-        self.open(self.course, "nodes=5&rules=standard&seed=1")
+        self.open(self.course, "nodes=5&rules=basic&seed=1")
         self.play_until(lambda: self.with_role("leader"))
         self.press("a")
         self.play_until(lambda: all(log == ["set x 1"] for log in self.logs().values()))
@@ -113,6 +113,7 @@ class Engine(CourseTest):
         self.click_ring("S3")
         self.play_until(lambda: "No commits for" in self.find("#caption").text)
         self.assertEqual(self.with_role("leader"), ["S3"])
+        self.assertIn("S3 becomes leader", self.find("#events").get_property("textContent"))
 
     def test_what_release_0_5_0_wrote_replays_as_before(self):
         """Each file pins a timeout that would depose the leader if it counted from the next reset of the timer."""
