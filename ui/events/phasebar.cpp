@@ -5,7 +5,6 @@
 
 #include <QKeyEvent>
 #include <QPainter>
-#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -163,8 +162,7 @@ bool PhaseBar::event(QEvent* event)
     const std::optional<std::size_t> part = help != nullptr ? partAt(help->pos()) : std::nullopt;
     if (part) {
         const QString words = QString(m_parts[*part].withLength()) + u'\n' + tr("Click to go there.");
-        QToolTip::showText(help->globalPos(), Qt::convertFromPlainText(words, Qt::WhiteSpacePre), this,
-                           areaOf(*part).toAlignedRect());
+        QToolTip::showText(help->globalPos(), words, this, areaOf(*part).toAlignedRect());
         return true;
     }
     if (const auto* key =

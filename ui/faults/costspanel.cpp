@@ -13,7 +13,6 @@
 #include <QPainter>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
-#include <QTextDocument>
 
 #include <algorithm>
 
@@ -26,12 +25,7 @@ namespace {
 
 constexpr int cellPadding = 5;
 
-QString asToolTip(const QString& words)
-{
-    return Qt::convertFromPlainText(words, Qt::WhiteSpaceNormal);
-}
-
-// A name wraps, and the other faults stand below it in small print. Figures stand in the line of its first words.
+// A name wraps, with the other faults below it in small print. The figures share its first line.
 // If that leaves the name too little room, it takes the row's whole width, and they get a line below it.
 class CostDelegate : public QStyledItemDelegate {
 public:
@@ -90,7 +84,7 @@ private:
     [[nodiscard]] const Theme& theme() const { return m_themes.theme(); }
     [[nodiscard]] bool isStacked() const
     {
-        constexpr double narrowestName = 130;
+        constexpr double narrowestName = 112;
         return m_table->columnWidth(CostLine::Name) < theme().scaled(narrowestName);
     }
     [[nodiscard]] int widthOfName() const
@@ -136,6 +130,8 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     setItemDelegate(new CostDelegate(themes, this));
     verticalHeader()->hide();
     verticalHeader()->setMinimumSectionSize(1);
+    // Even while it is hidden, its padding makes the rows higher.
+    verticalHeader()->setStyleSheet(QStringLiteral("QHeaderView::section { padding: 0; }"));
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setHighlightSections(false);
@@ -143,7 +139,7 @@ CostsPanel::CostsPanel(Session& session, ThemeManager& themes, QWidget* parent)
     horizontalHeader()->setStyleSheet(
         QStringLiteral("QHeaderView::section { padding: 2px %1px 2px 2px; }").arg(cellPadding));
     connect(&session, &Session::opened, this, &CostsPanel::forgetRun);
-    connect(&session, &Session::refreshed, this, &CostsPanel::dropChoiceAfterCommand);
+    connect(&session, &Session::refreshed, this, &CostsPanel::dropOutdatedChoice);
     connect(&session, &Session::refreshed, this, &CostsPanel::refresh);
     connect(&session, &Session::transportChanged, this, &CostsPanel::refresh);
     connect(&session.timeMarks(), &TimeMarks::changed, this, &CostsPanel::showChoice);
@@ -205,7 +201,7 @@ void CostsPanel::fill(int row, const CostLine& line, bool isStrong)
     QTableWidgetItem& first = *item(row, CostLine::Name);
     first.setData(CostDelegate::othersRole, QString(line.others));
     first.setData(Qt::AccessibleDescriptionRole, QString(line.others));
-    first.setToolTip(line.others.isEmpty() ? QString() : asToolTip(line.others));
+    first.setToolTip(line.others);
     if (!keepsHeight) {
         resizeRowToContents(row);
         viewport()->update(); // The name may reach across the other cells.
@@ -298,7 +294,7 @@ void CostsPanel::showChoice()
 }
 
 // The sentence under the picture tells a chosen row, and the user's next command or step needs that place.
-void CostsPanel::dropChoiceAfterCommand()
+void CostsPanel::dropOutdatedChoice()
 {
     if (!m_session.timeMarks().row())
         return;

@@ -40,7 +40,7 @@ private:
     void fitColumns();
     void choose(int row);
     void showChoice();
-    void dropChoiceAfterCommand();
+    void dropOutdatedChoice();
     void askWhy(const raft::index::Cost& cost);
 
     Session& m_session;

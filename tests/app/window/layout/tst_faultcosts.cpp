@@ -16,6 +16,7 @@
 
 #include <QHeaderView>
 #include <QPushButton>
+#include <QToolTip>
 #include <QTreeView>
 
 namespace tst_faultcosts {
@@ -197,6 +198,20 @@ private Q_SLOTS:
         QVERIFY2(sentence().startsWith("The disk of every node is stalled:"), qPrintable(sentence()));
         session().stepForward();
         QTRY_VERIFY(!sentence().startsWith("The disk") && !session().timeMarks().row());
+    }
+
+    void toolTipsHaveNoMarkup()
+    {
+        ui::CostsPanel costs(session(), m_shown->looks.themes);
+        costs.show();
+        QCOMPARE(costs.item(4, 0)->toolTip(), "also: S1 is down");
+        costs.selectRow(2);
+        (void)sentence();
+        auto& bar = view<ui::PhaseBar>();
+        QHelpEvent help(QEvent::ToolTip, {2, 2}, bar.mapToGlobal(QPoint(2, 2)));
+        QApplication::sendEvent(&bar, &help);
+        QCOMPARE(QToolTip::text(), QString(bar.parts().front().withLength()) + "\nClick to go there.");
+        QToolTip::hideText();
     }
 
     void aNarrowTableShowsEveryFigureAndGivesTheNamesItsWholeWidth()
