@@ -80,7 +80,7 @@ std::string document(const std::string& title, Value::Members data, const Option
                              "centers.js", "cards.js",    "picture.js",   "messages.js",  "panels.js",
                              "logs.js",    "pacing.js",   "inspector.js", "commands.js",  "storage.js",
                              "sharing.js", "exercise.js", "harm.js",      "challenge.js", "position.js",
-                             "quiz.js",    "player.js",   "progress.js",  "contents.js",  "pages.js"})
+                             "quiz.js", "viewpoint.js",   "player.js",   "progress.js",  "contents.js",  "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(

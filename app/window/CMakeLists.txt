@@ -40,6 +40,7 @@ raftarium_library(app_window COLD
     layout/panels.cpp layout/panels.h
     layout/presenter.cpp layout/presenter.h
     layout/showpanel.cpp layout/showpanel.h
+    layout/viewpointcontroller.cpp layout/viewpointcontroller.h
     layout/workspaces.cpp layout/workspaces.h
 
     logs/logopener.cpp logs/logopener.h

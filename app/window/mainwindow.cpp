@@ -10,6 +10,7 @@
 #include "app/window/document/comparison.h"
 #include "app/window/layout/presenter.h"
 #include "app/window/layout/showpanel.h"
+#include "app/window/layout/viewpointcontroller.h"
 #include "app/window/layout/workspaces.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
@@ -147,6 +148,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     });
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
+    new ViewpointController(m_context, this);
     makeMenus(m_context, *m_opener);
     auto* modes = new ModeBar(m_session, m_actions, *this);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, modes] {
@@ -264,6 +266,10 @@ void MainWindow::connectStatus()
     connect(&m_session, &ui::Session::opened, this, &MainWindow::refreshStatus);
     connect(&m_session, &ui::Session::refreshed, this, &MainWindow::showRulesOff);
     connect(&m_session, &ui::Session::refreshed, this, &MainWindow::refreshNews);
+    connect(&m_session, &ui::Session::viewpointChanged, this, [this] {
+        refreshNews();
+        refreshRefusals();
+    });
     connect(&m_session, &ui::Session::opened, this, [this] { m_requests = {}; });
     connect(&m_session, &ui::Session::commandRefused, this, m_context.warn);
     connect(&m_session, &ui::Session::clusterFailed, this, m_context.warn);
@@ -342,14 +348,14 @@ QString MainWindow::kindOfRun() const
 
 void MainWindow::refreshRefusals()
 {
-    m_status->setRefusals(m_session.hasCluster() ? m_session.cluster()->refusals() : raft::cluster::Refusals{});
+    m_status->setRefusals(m_session.hasCluster() && m_session.viewpoint().isEmpty() ? m_session.cluster()->refusals() : raft::cluster::Refusals{});
 }
 
 void MainWindow::refreshNews()
 {
     const raft::trace::ClusterState& state = m_session.state();
-    m_status->setFailures(ui::faults::failuresIn(state));
-    const bool isPresent = m_session.hasCluster() && m_session.isFollowing();
+    m_status->setFailures(ui::faults::failuresIn(m_session.shownState()));
+    const bool isPresent = m_session.hasCluster() && m_session.isFollowing() && m_session.viewpoint().isEmpty();
     if (m_session.isReading() && !m_session.hasCluster())
         return m_status->setWaiting(tr("Reading the recording… %1%").arg(static_cast<int>(m_session.readShare() * 100)));
     m_status->setWaiting(isPresent ? m_requests.tell(state, *m_session.trace(), m_session.rate()) : QString());

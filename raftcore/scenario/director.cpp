@@ -214,6 +214,10 @@ void Director::reach(const Step& step, raft::Time now)
         fail(step.line, ErrorText::tr("“before” names the event “%1”, but there is none at this instant").arg(step.before));
     if (isTold(step, m_variant)) {
         m_moments.push_back({m_step, isBefore ? m_before->second - 1 : m_state.n, isBefore ? m_state.t : now, step.caption, step.why, namesIn(wordsOf(step)), m_show, resolveAll(step.highlight, m_state, m_names)});
+        if (const auto found = step.seeAs.isEmpty() ? std::nullopt : resolve(step.seeAs, m_state, m_names))
+            m_moments.back().seeAs = *found;
+        else if (!step.seeAs.isEmpty())
+            fail(step.line, ErrorText::tr("no node matches “%1” at this point").arg(step.seeAs.view()));
         for (const auto& [name, who] : m_names) // expectations have them without braces
             m_moments.back().names.emplace(name.toString(), who.toString());
         checkAnswers(CheckAt::NextCaption, now);

@@ -19,6 +19,7 @@ struct Moment {
     // The step's, with real nodes.
     std::vector<NodeId> highlight{};
     std::vector<cluster::Command> commands{};
+    NodeId seeAs{};
 };
 std::string filled(std::string text, const std::map<std::string, std::string>& names);
 

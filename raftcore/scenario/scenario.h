@@ -71,6 +71,7 @@ struct Step {
     Duration every{};                // its commands are given again at this interval, until the next step
     // A kind of event. One input can make a node commit, apply and reply; the caption then shows the state before that.
     std::string before{};
+    NodeId seeAs{}; // This caption, and the way to it, show only what that node knows.
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

@@ -329,7 +329,7 @@ private:
     void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every", "before"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every", "before", "seeAs"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -345,6 +345,12 @@ private:
                 return fail(json, "highlight", ErrorText::tr("should contain nodes or selectors"));
             checkNode(json, step.highlight.emplace_back(*node));
         });
+        if (const Json* as = trace::find(json, "seeAs")) {
+            const auto node = as->IsString() ? NodeId::parse(trace::viewOf(*as)) : std::nullopt;
+            if (!node)
+                return fail(json, "seeAs", ErrorText::tr("should name one node"));
+            checkNode(json, step.seeAs = *node);
+        }
         if (const Json* ask = trace::find(json, "ask"))
             readQuestion(*ask, step.ask.emplace());
         readExpectations(json, step.expect);

@@ -146,6 +146,7 @@ std::string written(const Step& step)
     for (const NodeId& node : step.highlight)
         highlighted.push_back(quotedJson(node.view()));
     json.list("highlight", highlighted);
+    json.text("seeAs", step.seeAs.view());
     json.text("try", step.tryIt);
     if (step.ask)
         json.raw("ask", written(*step.ask));

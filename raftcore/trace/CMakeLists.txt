@@ -2,7 +2,7 @@
 raftarium_library(raftcore_trace
   ENGINE
     binarycodec.cpp chunk.cpp clusterstate.cpp datacenterjson.cpp datacenters.cpp durationtext.cpp event.cpp fault.cpp foldclients.cpp
-    foldlog.cpp foldnode.cpp foldpackets.cpp foldsnapshot.cpp history.cpp json.cpp jsonin.cpp jsonlines.cpp
+    foldlog.cpp foldnode.cpp foldobserved.cpp foldpackets.cpp foldsnapshot.cpp history.cpp json.cpp jsonin.cpp jsonlines.cpp
     jsonout.cpp jsonreader.cpp jsontext.cpp jsonwriter.cpp keyvalues.cpp leadership.cpp quickreader.cpp stepsplitter.cpp store.cpp
   SOURCES
     filereader.cpp filewriter.cpp merge.cpp

@@ -137,6 +137,48 @@ struct PacketCounts {
     friend bool operator==(const PacketCounts&, const PacketCounts&) = default;
 };
 
+struct PacketState {
+    PacketId id;
+    NodeId from, to;
+    std::shared_ptr<const Message> msg;
+    Time sentAt{};
+    std::optional<Time> due; // when it will arrive, once decided
+    PacketPlace where = PacketPlace::Link;
+    bool isCopy = false;
+    std::uint64_t event = 0; // n of its `sent` or `duplicated`
+};
+
+// One request of a client, however often it was sent.
+struct ClientRequestView {
+    Requested request;
+    NodeId node;              // whom it was sent to last
+    std::uint64_t attempts = 1;
+    Time askedAt{};           // at first
+    Time changedAt{};         // sent again or answered
+    std::optional<Responded> response; // to the last attempt that was answered; none = it waits
+    std::uint64_t event = 0;  // n of the first `request` …
+    std::uint64_t answerEvent = 0; // … and of the `response`
+};
+
+// What a node has seen of the others since it started. Only its own events change this, so it tells nothing of the
+// packets that were lost, or of the requests that went to other nodes.
+struct Observed {
+    struct Peer {
+        NodeId id;
+        Term term;                          // the highest that it has claimed; a pre-vote claims none
+        std::shared_ptr<const Message> msg; // its latest, …
+        Time at{};                          // … which arrived then
+        std::optional<bool> vote;           // its answer to this node's current campaign
+    };
+    std::vector<Peer> peers;
+    std::deque<PacketState> packets;         // the latest few; `sentAt` is when it left or reached this node
+    std::vector<ClientRequestView> requests; // the latest of each of a few clients
+    NodeId termFrom;                         // whose message raised currentTerm, unless the node did that itself, …
+    Time termSince{};                        // … and when
+
+    const Peer* peer(const NodeId& id) const;
+};
+
 struct NodeState {
     NodeId id;
     bool up = false;
@@ -188,17 +230,8 @@ struct NodeState {
     NodeId heardFrom; // … by this leader; the `term` event that follows makes it the one that is followed
     std::optional<Configuration> askedMembers; // of the last "change-members" …
     bool askedJoint = true;                    // … and how
-};
 
-struct PacketState {
-    PacketId id;
-    NodeId from, to;
-    std::shared_ptr<const Message> msg;
-    Time sentAt{};
-    std::optional<Time> due; // when it will arrive, once decided
-    PacketPlace where = PacketPlace::Link;
-    bool isCopy = false;
-    std::uint64_t event = 0; // n of its `sent` or `duplicated`
+    Observed observed;
 };
 
 // A packet that came to its end a short while ago: views let it fade where it died.
@@ -242,17 +275,6 @@ struct SessionView {
     friend bool operator==(const SessionView&, const SessionView&) = default;
 };
 
-// One request of a client, however often it was sent.
-struct ClientRequestView {
-    Requested request;
-    NodeId node;              // whom it was sent to last
-    std::uint64_t attempts = 1;
-    Time askedAt{};           // at first
-    Time changedAt{};         // sent again or answered
-    std::optional<Responded> response; // to the last attempt that was answered; none = it waits
-    std::uint64_t event = 0;  // n of the first `request` …
-    std::uint64_t answerEvent = 0; // … and of the `response`
-};
 // How a client asks, as it was last told to.
 struct ClientSettings {
     NodeId node;              // empty = any
@@ -302,7 +324,10 @@ public:
     std::map<std::string, std::uint64_t, std::less<>> sentByType; // MessageKind names
     Index highestCommit;  // the highest commitIndex that any node ever had
     Term highestTerm;
+    // Empty in every state of a trace. Otherwise this is only what that node knows (analysis/narration/viewpoint.h).
+    NodeId viewpoint;
 
+    bool isHearsay(const NodeId& id) const { return !viewpoint.isEmpty() && id != viewpoint; }
     const NodeState* node(const NodeId& id) const;
     NodeState* node(const NodeId& id);
     const NodeState* leader() const; // the leader of the highest term that is up; null if none

@@ -103,6 +103,11 @@ private:
     void hear(const PacketState& packet);
     void end(InFlight packet, std::optional<LossCause> lost);
 
+    // What a node observes (foldobserved.cpp).
+    void observePacket(NodeState& me, const PacketState& packet) const;
+    void observeRequest(NodeState& me, const Requested& event) const;
+    void observeResponse(NodeState& me, const Responded& event) const;
+
     ClusterState& m_state;
     const Event& m_event;
 };

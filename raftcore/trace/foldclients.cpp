@@ -88,6 +88,7 @@ void Fold::on(NodeState& me, const Requested& event)
     if (requests.size() >= maxRequests)
         requests.erase(requests.begin());
     requests.push_back({me.id, event, m_state.t, m_event.n});
+    observeRequest(me, event);
 
     ClientView& client = clientOf(event.client);
     client.node = me.id;
@@ -133,6 +134,7 @@ void Fold::on(NodeState& me, const Responded& event)
     m_state.answers.push_back(std::move(answer));
     if (m_state.answers.size() > maxAnswers)
         m_state.answers.pop_front();
+    observeResponse(me, event);
     clientAnswered(event);
 }
 

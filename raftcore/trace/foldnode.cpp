@@ -67,6 +67,7 @@ void Fold::forgetVolatile(NodeState& me)
     me.keyValuesKnown = true;
     me.stateHash = 0;
     me.heardTerm = Term();
+    me.observed = {};
 }
 
 void Fold::forgetLeadership(NodeState& me)
@@ -175,6 +176,9 @@ void Fold::on(NodeState& me, const TermChanged& event)
     if (me.heardTerm == event.to && !event.to.isZero())
         me.leader = me.heardFrom;
     resetVotes(me);
+    const auto* learned = std::get_if<why::HigherTerm>(&event.why);
+    me.observed.termFrom = learned != nullptr ? learned->from : NodeId();
+    me.observed.termSince = m_state.t;
     m_state.highestTerm = std::max(m_state.highestTerm, event.to);
 }
 
@@ -331,6 +335,8 @@ void Fold::on(NodeState& me, const AdminGiven& event)
 void Fold::resetVotes(NodeState& me)
 {
     me.votes.clear();
+    for (Observed::Peer& peer : me.observed.peers)
+        peer.vote.reset();
     if (me.role != Role::Candidate && me.role != Role::PreCandidate && me.role != Role::Leader)
         return;
     const Configuration& now = me.configuration;

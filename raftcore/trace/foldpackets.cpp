@@ -12,6 +12,8 @@ void Fold::on(const PacketSent& event)
     PacketState packet{event.id,  m_event.node, event.to,          std::make_shared<const Message>(event.msg),
                        m_state.t, std::nullopt, PacketPlace::Link, false,
                        m_event.n};
+    if (from)
+        observePacket(*from, packet);
     m_state.inFlight.emplace_hint(m_state.inFlight.end(), event.id, std::move(packet));
     ++m_state.packets.sent;
     if (from)
@@ -43,6 +45,8 @@ void Fold::on(const PacketDelivered& event)
     const auto packet = m_state.inFlight.find(event.id);
     if (packet == m_state.inFlight.end())
         return;
+    if (NodeState* to = known(packet->second.to))
+        observePacket(*to, packet->second);
     hear(packet->second);
     chunkHeard(packet->second);
     voteDelivered(packet->second);

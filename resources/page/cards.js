@@ -20,9 +20,10 @@
 function makeCards({notices, partition, requests, isByHand}) {
   const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
   const whole = [{share: 1}, {share: 1}];
-  const [violation, joint, faults] = ["violation", "joint", "faults"].map(id => {
+  const [viewpoint, violation, joint, faults] = ["viewpoint", "violation", "joint", "faults"].map(id => {
     const text = Object.fromEntries(notices)[id];
-    return {element: Object.assign(byId(id), {textContent: text}), forms: !text ? [] : id === "joint" ? whole : shares};
+    const forms = id === "joint" || id === "viewpoint" ? whole : shares;
+    return {element: Object.assign(byId(id), {textContent: text}), forms: text ? forms : []};
   });
   // In the band, the label of a side would name the wrong nodes, so it is left out instead.
   const standings = partition.sides.filter(side => side.label).map(side => ({
@@ -35,7 +36,7 @@ function makeCards({notices, partition, requests, isByHand}) {
     return row;
   }));
   // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
-  return [{element: byId("elections"), forms: isByHand ? whole : []}, violation, joint, ...standings,
+  return [{element: byId("elections"), forms: isByHand ? whole : []}, viewpoint, violation, joint, ...standings,
     {element: byId("client"), forms: requests.length > 0 ? whole : []}, {...faults, hasTriedBand: true}]
     .filter(card => card.forms.length > 0);
 }

@@ -20,7 +20,10 @@
  *     advance {time}, give {command | verb, values},   these change it and return a piece
  *     undo
  *     menu, forms, why {question}, fates, logs, goal   these ask about it
- *     scene {isTold, highlight, isSlow, hasLogs}       its labels (scene.js)
+ *     scene {isTold, highlight, isSlow, hasLogs,       its labels (scene.js)
+ *     asksMe}
+ *     seeAs {viewpoint, arriving, wayBack, and those   what a node knows, and one of its steps (viewpoint.js)
+ *     of scene}, ownStep {viewpoint, which}
  *     decision {packet}, link, save, handIn {student, answers}
  *     playOut                                          runs a challenge to the end of its move, and through its ending
  *     beginQuiz                                        what to say when Ask me is turned on

@@ -11,7 +11,7 @@
  * @typedef {object} FilmNode
  * @property {string} name
  * @property {Track} state CSS classes, status, term, votes, values, role, vote, 1 if its ring is a button,
- *     and its note
+ *     its note, and what only the viewer knows of it
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
  * @property {Track} log first, last, committed and durable index, and the last one in its snapshot
@@ -50,8 +50,8 @@
  * @typedef {{text: string, why: string, right: number,
  *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
- *            show?: string[], question?: Question, way: number[][]}} Caption The way to it has the members of each
- *     WayLeg: event, time, travel, rest, and 1 if its step is told.
+ *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][]}} Caption
+ *     The way to it has the members of each WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
  *            keepsEntry: boolean, lines?: Deviation[]}} Exercise Only a challenge has lines.
@@ -72,7 +72,7 @@
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],
- *            fates?: Record<string, [number, string, string][]>}} Moment
+ *            fates?: Record<string, [number, string, string][]>, viewpoint?: string}} Moment
  *     The speed is the chosen one, even while the run is paused. It is 0 at a step or a caption.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  * @typedef {Moment & {scene: Scene}} View

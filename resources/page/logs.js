@@ -35,16 +35,17 @@ function logRow(view, node, columns) {
   const [look, , ownTerm] = rowAt(node.state, frame);
   const name = html("th", shows("roles") ? `${film.texts[look]} ${termClass(ownTerm)}` : "", node.name);
   name.scope = "row";
-  const row = html("tr", film.texts[look] === "down" ? "down" : "", name);
+  const isHearsay = film.texts[look].endsWith("hearsay");
+  const row = html("tr", isHearsay ? "hearsay" : film.texts[look] === "down" ? "down" : "", name);
   row.classList.toggle("chosen", view.selected.node ? view.selected.node === node.name
     : strip ? strip.to === node.name : view.highlight.includes(node.name));
   const colSpan = countWhile(columns, index => index < first);
-  const snapshot = html("div", "snapshot", colSpan > 2 ? `${film.style.snapshotWord} ` : "", `≤ ${first - 1}`);
+  const snapshot = html("div", "snapshot", colSpan > 2 && !isHearsay ? `${film.style.snapshotWord} ` : "", `≤ ${first - 1}`);
   if (colSpan > 0) row.append(Object.assign(html("td", "", snapshot), {colSpan, title: labels.snapshot}));
   const {overwritten, overwriteStrength, isJustCommitted} = newsAt(view, node);
   const [, next, match] = marks.find(([follower]) => follower === place) || [];
   for (const index of columns.slice(colSpan)) {
-    const cell = html("td", "");
+    const cell = isHearsay && index > last ? html("td", "unknown", index === last + 1 ? "?" : "") : html("td", "");
     if (index <= last) {
       const [, term, contents, words] = rowAt(node.cells.get(index) || [], frame);
       const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
@@ -52,7 +53,8 @@ function logRow(view, node, columns) {
       entry.classList.toggle("fresh", isJustCommitted(index));
       entry.classList.toggle("violated", index === rowAt(film.losses, frame)[0]);
       entry.classList.toggle("lost", isLost(view, node, index));
-      entry.title = `${index}: ${film.texts[contents || 0]}\n${labels[index <= committed ? "known" : status]}`;
+      entry.title = `${index}: ${film.texts[contents || 0]}\n${
+        labels[isHearsay ? "hearsay" : index <= committed ? "known" : status]}`;
       Object.assign(entry.dataset, {index, node: node.name});
       const fate = view.fates && view.fates[node.name].find(each => each[0] === index);
       if (fate) [entry.dataset.fate, entry.title] = [fate[1], `${entry.title}\n${fate[2]}`];

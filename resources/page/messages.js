@@ -85,7 +85,7 @@ function sizeOfMessages({type, points}) {
  * @param {boolean} isLarge and drawn with a trail
  * @param {string} name
  */
-function drawPacket(picture, {film, frame, shows, selected}, row, isLarge, name) {
+function drawPacket(picture, {film, frame, shows, selected, viewpoint}, row, isLarge, name) {
   const [first, frames, from, to, shape, words, term, isLost, sentAt, id, , meaning, count, more] = row;
   const path = row.slice(14 + 3 * count);
   const endedAt = frames < 0 ? Infinity : film.times[first + frames];
@@ -120,6 +120,12 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isLarge, name)
     const {x, y, point} = along(a, b, hasEnded ? Math.min(share || 0.4, 0.45) : share);
     packet.setAttribute("transform", `translate(${point}) scale(${size})`);
     if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
+    if (viewpoint && id !== selected.packet) { // A node's own fade as they leave, and the others as they land.
+      const {sight, firstSeenAt} = film.style;
+      const left = film.nodes[from].name === viewpoint ? 2 * (1 - share / sight)
+        : 1 - ((share - firstSeenAt) / (1 - firstSeenAt)) ** 2;
+      packet.setAttribute("opacity", String(Math.max(0, Math.min(1, left))));
+    }
     const [dx, dy] = [3.5 * outward.x, 3.5 * outward.y];
     if (isLarge) trail.setAttribute("d", `M${start.point}L${x + dx} ${y + dy}L${x - dx} ${y - dy}z`);
     if (!name) return;
@@ -133,7 +139,7 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isLarge, name)
     label.setAttribute("transform", `translate(${off.x} ${off.y})`);
     picture.named.push(roomAt(off));
   });
-  return isLarge ? [trail, packet] : [packet];
+  return isLarge && !viewpoint ? [trail, packet] : [packet];
 }
 
 /**

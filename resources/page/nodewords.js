@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Draws what stands beside a node: its name and role, its log, its values, and in a challenge its vote.
 /* global isLost, CELL, HEAD, NOTE, PITCH, newsAt, rowAt, svg, termClass */
-/* exported drawCell, drawLabel, drawNews, filledBy, fittedText, labelOf, widthOfText */
+/* exported drawCell, drawEye, drawLabel, drawNews, filledBy, fittedText, labelOf, widthOfText */
 "use strict";
 
 /**
@@ -14,6 +14,7 @@
  */
 
 const LOG_MIDDLE = HEAD - CELL / 2;
+const EYE = 15; // its width, with the gap behind it
 const ruler = document.createElement("canvas").getContext("2d");
 
 /**
@@ -110,13 +111,14 @@ function leftIn(label, width) {
  * @returns {Label}
  */
 function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, wantsRow) {
-  const {film, frame, shows, isAsking} = view;
-  const [look, standing, , , values, role, vote] = rowAt(node.state, frame);
+  const {film, frame, shows, isAsking, viewpoint} = view;
+  const [look, status, , , values, , vote, , , remark] = rowAt(node.state, frame);
   const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: []};
   if (look === undefined || hasOnlyNames) return label;
-  const status = isAsking && film.texts[look].endsWith("stranded") ? role : standing;
-  const notes = Object.entries({vote: shows("votes") && vote, values: shows("values") && values})
-    .flatMap(([name, text]) => text && !boxes ? [[name, film.texts[text]]] : []);
+  const isWithheld = !shows("roles") || (isAsking && film.texts[look].endsWith("stranded"));
+  const showsVote = node.name === viewpoint ? shows("everything") : Boolean(viewpoint) || shows("votes");
+  const notes = Object.entries({remark: !isWithheld && remark, vote: showsVote && vote, values: shows("values") && values})
+    .flatMap(([name, text]) => text && !boxes ? film.texts[text].split("\n").map(line => [name, line]) : []).slice(0, 2);
   const hasRow = wantsRow && film.hasLogs && !boxes;
   const strip = hasRow ? stripOf(view, node, Math.max(cells, label.width / PITCH)) : [];
   const [violated] = rowAt(film.losses, frame);
@@ -129,8 +131,8 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
       title: words, isViolated: index === violated, isStruck: isLost(view, node, index)}};
   });
   const hidesNotes = cells === 0 && strip.length > 0;
-  // A follower's vote that has no line of its own takes the place of the role.
-  const ballot = hidesNotes && film.texts[look].startsWith("follower") && notes.find(([name]) => name === "vote");
+  // Where it has no line of its own, a follower's vote or a message's age takes the place of the role.
+  const ballot = hidesNotes && /^follower|hearsay/.test(film.texts[look]) && notes.find(([name]) => name === "vote");
   const words = shows("roles") || film.texts[look] === "down" ? film.texts[status] : "";
   return {...label, status: ballot ? ballot[1] : words, pieces, notes: hidesNotes ? [] : notes};
 }
@@ -145,7 +147,8 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
 function filledBy(label, room, type) {
   const {name, status, pieces, notes} = label;
   const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14),
-    pieces.reduce((sum, each) => sum + each.width * PITCH, 0), ...notes.map(([, text]) => widthOfText(text, 12.5))));
+    pieces.reduce((sum, each) => sum + each.width * PITCH, 0),
+    ...notes.map(([kind, text]) => widthOfText(text, 12.5) + (kind === "remark" ? EYE : 0))));
   const height = (pieces.length > 0 ? HEAD + 4 : 18) + NOTE * notes.length;
   return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type,
     height: Math.min(height * type, room.height)};
@@ -159,7 +162,21 @@ function filledBy(label, room, type) {
  */
 function drawNote(label, line, name, text) {
   const y = (label.pieces.length > 0 ? HEAD + 4 : 18) + NOTE * (line + 0.5);
-  return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text, 12.5, label.width);
+  if (name !== "remark") return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text, 12.5, label.width);
+  const width = Math.min(label.width, EYE + widthOfText(text, 12.5));
+  const left = leftIn(label, width);
+  return svg("g", {class: "remark"}, drawEye(left + 6, y),
+    fittedText({x: left + (width + EYE) / 2, y}, text, 12.5, width - EYE));
+}
+
+/**
+ * Marks what only the viewer knows.
+ * @param {number} x
+ * @param {number} y
+ */
+function drawEye(x, y) {
+  return svg("g", {class: "eye", transform: `translate(${x} ${y})`},
+    svg("path", {d: "M-5.5 0q5.5-7 11 0q-5.5 7-11 0z"}), svg("circle", {r: 1.7}));
 }
 
 /**

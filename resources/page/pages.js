@@ -359,7 +359,10 @@ const KEYS = {
   "ArrowRight": ACTIONS.next, "PageDown": ACTIONS.next, "ArrowLeft": ACTIONS.previous, "PageUp": ACTIONS.previous,
   "Home": shown => shown.follow(new URLSearchParams({event: "0"})),
   "End": shown => shown.follow(new URLSearchParams({t: "Infinity"})),
-  "Escape": shown => shown.select(byId("menu").hidden ? {} : shown.selected, null),
+  "Escape": shown => byId("menu").hidden && shown.viewpoint.chosen ? shown.viewpoint.choose("")
+    : shown.select(byId("menu").hidden ? {} : shown.selected, null),
+  s: shown => engine && shown.selected.node && (hideMenu(), shown.viewpoint.choose(shown.selected.node)),
+  t: shown => shown.viewpoint.peek(true),
   ...Object.fromEntries([..."123456789"].map((key, i) => [key, (/** @type {Player} */ shown) =>
     shown.selectElement(document.querySelectorAll(".node")[i] || null)])),
   q: shown => engine && shown.quiz.toggle(),
@@ -437,6 +440,8 @@ function connectControls() {
   });
   addEventListener("pointerdown", ({target}) => target instanceof Element && !target.closest("#menu") && hideMenu());
   addEventListener("keydown", pressKey);
+  addEventListener("keyup", ({key}) => player && key.toLowerCase() === "t" && player.viewpoint.peek(false));
+  addEventListener("blur", () => player && player.viewpoint.peek(false));
   dropClicksOfTaps();
   addEventListener("click", holdScrolling, true);
   addEventListener("storage", () => player && player.exercise && player.exercise.refresh());

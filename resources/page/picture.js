@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
-/* global RADIUS, byId, drawArrows, drawCenters, drawLabel, drawMessages, drawNews, filledBy, html, isPhone, labelOf,
-   labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass */
+/* global RADIUS, byId, drawArrows, drawCenters, drawEye, drawLabel, drawMessages, drawNews, filledBy, html, isPhone,
+   labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass */
 /* exported Picture, legendOfRoles */
 "use strict";
 
@@ -51,7 +51,7 @@ function drawSides({partition: {places, sides}, centers}, points) {
  * @param {View} view
  * @param {Place[]} places
  */
-function drawLinks({film, frame, selected, scene: {partition: {sides}, centers}}, places) {
+function drawLinks({film, frame, selected, viewpoint, scene: {partition: {sides}, centers}}, places) {
   const ends = rowAt(film.cuts, frame);
   const cuts = new Set(ends.map((end, i) => i % 2 === 0 ? `${end} ${ends[i + 1]}` : ""));
   const present = [...places.keys()].filter(i => film.nodes[i].state[0][0] <= frame);
@@ -69,7 +69,8 @@ function drawLinks({film, frame, selected, scene: {partition: {sides}, centers}}
       const [a, b, node, other] = [places[from], places[to], film.nodes[from].name, film.nodes[to].name];
       /** @type {(share: number, lane: number) => string} */
       const upTo = (share, lane) => `M${along(a, b, 0, lane).point}L${along(a, b, share, lane).point}`;
-      if (from < to && !pair && !(isCut && cuts.has(`${to} ${from}`)))
+      if (from < to && !pair && (!viewpoint || [node, other].includes(viewpoint)) &&
+        !(isCut && cuts.has(`${to} ${from}`)))
         links.append(svg("path", {class: "link", d: upTo(1, 0)}));
       if (selected.node === node && selected.to === other)
         links.append(svg("path", {class: "link chosen", d: upTo(1, 0)}));
@@ -100,9 +101,10 @@ function drawEmblem(look) {
 }
 
 function legendOfRoles() {
-  return ["leader", "candidate", "follower"].map(role => html("li", "t1",
+  const roles = ["leader", "candidate", "follower", "hearsay"].map(role => html("li", "t1",
     svg("svg", {class: `symbol ${role}`, viewBox: "-52 -68 104 104"}, svg("circle", {class: "disc", r: RADIUS - 8}),
       drawEmblem(role)), labels[role]));
+  return [...roles, html("li", "", svg("svg", {viewBox: "-9 -9 18 18"}, drawEye(0, 0)), labels.viewerOnly)];
 }
 
 /**
@@ -141,7 +143,9 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
-  const classes = isAsking ? film.texts[look].replace(" stranded", "") : film.texts[look];
+  const isHearsay = film.texts[look].endsWith("hearsay");
+  const classes = !hasRole ? isHearsay ? "hearsay" : ""
+    : isAsking ? film.texts[look].replace(" stranded", "") : film.texts[look];
   const group = svg("g", {transform: `translate(${place.x} ${place.y}) scale(${place.radius / RADIUS})`});
   if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
@@ -152,8 +156,9 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
   if (shows("votes") && votes) group.append(drawVotes(film.texts[votes]));
   // The term stays readable in a small disc.
   const size = Math.max(23, Math.min(term > 99 ? 30 : 40, 13 * RADIUS / place.radius));
-  if (shows("terms")) group.append(svg("text", {"class": "term", "font-size": size}, term < 0 ? "?" : String(term)));
-  return svg("g", {"class": `node ${hasRole ? classes : ""} ${termClass(shows("terms") ? term : 1)}`,
+  const words = isHearsay ? `${shows("terms") && term || ""}?` : !shows("terms") ? "" : term < 0 ? "?" : String(term);
+  if (words) group.append(svg("text", {"class": "term", "font-size": size}, words));
+  return svg("g", {"class": `node ${classes} ${termClass(shows("terms") ? term : 1)}`,
     "data-node": node.name}, group, label);
 }
 
@@ -245,6 +250,8 @@ class Picture {
     this.drawn = look;
     const drawn = this.points.map((point, i) =>
       drawNode(view, nodes[i], point, this.inRoom(i, drawLabel(this.labels[i], shows("terms")))));
+    const lit = this.points[nodes.findIndex(node => node.name === view.viewpoint)];
+    if (lit) byId("stage").style.setProperty("--light", `${Math.round(lit.x)}px ${Math.round(lit.y)}px`);
     this.taken = [...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type)), ...rooms,
       ...roomsOfCenters(centers.pairs, ring), ...(ring.boxes || []).map(each => ({...each, height: ring.title || 0}))];
     placeNotes(notes, this);

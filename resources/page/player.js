@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, asksMe, button, byId, countWhile, decisionParts,
-   drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, isPhone, labels,
-   linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds, sequelOf, showMenu, visit,
-   withoutAnswers */
+/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, Viewpoint, asksMe, button, byId, countWhile,
+   decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, isPhone,
+   labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds, sequelOf, showMenu,
+   visit, withoutAnswers */
 /* exported Player */
 "use strict";
 
@@ -61,6 +61,7 @@ class Player {
     /** @type {ExercisePanel | undefined} */
     this.exercise = undefined;
     this.quiz = new Quiz(this);
+    this.viewpoint = new Viewpoint(this);
     /** @type {Set<string>} */
     this.verbs = new Set(engine ? this.ask("forms").forms.map((/** @type {Form} */ form) => form.verb) : []);
   }
@@ -179,11 +180,13 @@ class Player {
     const challenge = this.challenge();
     if (challenge && !challenge.pad.hidden && subject.node && !subject.to && !subject.index)
       return challenge.pick(subject.node);
+    const node = !subject.to && !subject.index && subject.node, {viewpoint} = this;
+    if (engine && node && viewpoint.chosen && viewpoint.chosen !== node) return viewpoint.choose(node);
     if (engine && opener) {
-      const {node, to, index} = subject;
-      const takesWrites = node && !to && !index && this.allows("append");
+      const takesWrites = node && this.allows("append");
       showMenu([...takesWrites ? [button(filled(labels.appendAt, node), () => COMMANDS.append(this, {node}))] : [],
-        ...this.menuItems(subject), button(labels.why, () => this.askWhy())], opener);
+        ...this.menuItems(subject), ...node ? [viewpoint.menuItem(node)] : [],
+        button(labels.why, () => this.askWhy())], opener);
     }
     if (subject.packet) this.pause();
     else this.draw(true);
@@ -248,6 +251,7 @@ class Player {
 
   /** @param {number} direction */
   takeStep(direction) {
+    if (this.viewpoint.takeStep(direction)) return;
     const {steps} = this.film;
     const place = countWhile(steps, row => row[0] <= this.frame) - 1 + direction;
     const from = this.steppedFrom || {frame: this.frame, time: this.time, step: this.step};
@@ -381,7 +385,8 @@ class Player {
 
   turn() {
     if (this.isAtLastStep()) return;
-    if (this.isTurning || matchMedia("(prefers-reduced-motion: reduce)").matches) {
+    const isOnlyStill = !engine && this.captions[this.step + 1].still;
+    if (this.isTurning || isOnlyStill || matchMedia("(prefers-reduced-motion: reduce)").matches) {
       if (this.quiz.stopsOnWayTo(this.frameOf(this.captions[this.step + 1].event))) return;
       this.seekStep(this.step + 1);
       return this.pause();
@@ -500,8 +505,10 @@ class Player {
     const isOwn = this.isLive && !exercise;
     const isOver = !isOwn && this.isAtLastStep() && !this.hidesAnswer();
     const variant = story.variants.find(each => each.id === story.variant);
+    const isAsNode = Boolean(engine && this.viewpoint.node());
+    const stepParts = isAsNode && (this.told || isOwn) ? this.viewpoint.parts() : this.told && this.stepParts(this.told);
     /** @type {HTMLElement[]} */
-    const parts = exercise ? exercise.parts : this.told ? this.stepParts(this.told)
+    const parts = exercise ? exercise.parts : stepParts ? stepParts
       : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? "" : labels.freeHelp)]
         : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
@@ -521,7 +528,7 @@ class Player {
     if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
     if (exercise) {
       for (const part of byId("caption").querySelectorAll(".step")) part.remove();
-      if (this.told) byId("caption").prepend(...this.stepParts(this.told));
+      if (stepParts) byId("caption").prepend(...stepParts);
     }
     if (step !== this.drawn.step) byId("story").scrollTop = 0;
     byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
@@ -548,7 +555,7 @@ class Player {
     const {film, time} = this;
     Object.assign(scrubber, {min: film.times[0], max: film.end, value: time});
     scrubber.setAttribute("aria-valuetext", seconds(time));
-    drawMarks(film, this.exercise ? [] : this.captions);
+    drawMarks(this.viewpoint.still ? {...film, summary: []} : film, this.exercise ? [] : this.captions);
     byId("clock").textContent = seconds(time);
     byId("previous").setAttribute("aria-disabled", String(this.step < 0 && time === film.times[0]));
     byId("play-icon").setAttribute("d", this.playIcon(Boolean(this.animation)));
@@ -573,7 +580,8 @@ class Player {
     const {film, frame, selected, step, highlight, isSlow, shows} = view;
     // The time is that of the frame, so that pausing between two frames changes nothing.
     return withoutAnswers(!engine ? recordedScene(view) : this.ask("scene", {...selected, time: film.times[frame],
-      highlight, isTold: step ? 1 : 0, isSlow: Number(isSlow), hasLogs: Number(shows("everything"))}), view);
+      highlight, isTold: step ? 1 : 0, isSlow: Number(isSlow), hasLogs: Number(shows("everything")),
+      asksMe: Number(asksMe)}), view);
   }
 
   draw(isForced = false) {
@@ -581,8 +589,10 @@ class Player {
     const caption = captions[step];
     if (this.quiz.followPlayhead()) drawn.step = -2;
     // On the way to a caption, the picture already has the parts that it will talk about.
-    const {show} = !this.exercise && ((!caption || time > caption.time) && captions[step + 1] || caption) ||
-      {show: undefined};
+    const ahead = this.exercise ? undefined : (!caption || time > caption.time) && captions[step + 1] || caption;
+    const show = ahead && ahead.show;
+    const seesOtherwise = this.viewpoint.follow(ahead);
+    if (this.viewpoint.node() !== this.viewpoint.drawn.node) drawn.step = -2;
     const told = this.told === this.stepAt(frame) ? this.told : undefined;
     const actor = told && film.nodes[told[3]];
     const isHeld = !this.animation && (this.told || this.quiz.question || (caption && caption.time === time));
@@ -599,19 +609,21 @@ class Player {
     if (challenge) challenge.preview(moment);
     this.quiz.focus(moment);
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
-    const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame || told !== drawn.told;
+    const hasChanged = isForced || seesOtherwise || step !== drawn.step || frame !== drawn.frame || told !== drawn.told;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
-    if (hasChanged || !this.scene) this.scene = this.sceneOf(moment);
-    const view = {...moment, scene: this.scene};
+    if (hasChanged) this.viewpoint.takeStill(moment, ahead);
+    if (!this.scene || (hasChanged && !this.viewpoint.still)) this.scene = this.sceneOf(moment);
+    const view = this.viewpoint.viewOf(moment) || {...moment, scene: this.scene};
     const hasNews = isForced || step !== drawn.step || sentences !== drawn.sentences;
     const toldFrame = told ? told[0] : this.told ? Infinity : -1; // A sentence whose step has passed is dated.
     if (caption && hasNews) this.currentUntil = this.endOfPresent(caption.time);
     if (step !== drawn.step || toldFrame !== drawn.toldFrame || (hasNews && this.isLive) ||
-      (time > this.currentUntil) !== drawn.isDated)
+      (time > this.currentUntil) !== drawn.isDated || (view.viewpoint && this.isLive && frame !== drawn.frame))
       this.drawStory();
     if (hasChanged) {
       const isPractice = Boolean(this.story.seed);
-      if (marksFates && !this.animation && !view.isAsking && !isPractice) view.fates = this.ask("fates");
+      if (marksFates && !this.animation && !view.isAsking && !isPractice && !view.viewpoint)
+        view.fates = this.ask("fates");
       drawPanels(view, hasNews);
       this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything");

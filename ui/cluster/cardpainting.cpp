@@ -144,8 +144,8 @@ void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
     for (const Notice& notice : picture.notices) {
         const auto [edge, ground] = notice.kind == Notice::Kind::Violation ? std::pair(Alarm, AlarmSoft)
             : notice.kind == Notice::Kind::RulesOff                        ? std::pair(Fault, FaultSoft)
-            : notice.kind == Notice::Kind::Members                         ? std::pair(Accent, Raised)
-                                                                           : std::pair(Border, Canvas);
+            : notice.kind == Notice::Kind::Neutral                         ? std::pair(Border, Canvas)
+                                                                           : std::pair(Accent, Raised);
         drawPlate(painter,
                   {notice.words, notice.room, fontOf(notice.kind), edge == Border ? TextMuted : Text},
                   picture.cardScale, edge, ground);

@@ -33,7 +33,8 @@ const QStringList& nodeMenu()
                                  QString(),                      QStringLiteral("node.transfer"),
                                  QStringLiteral("node.makeVoter"), QStringLiteral("node.makeLearner"),
                                  QStringLiteral("node.remove"),  QStringLiteral("node.snapshot"),
-                                 QString(),                      QStringLiteral("node.inspect"), QStringLiteral("node.why")};
+                                 QString(),                      QStringLiteral("node.seeAs"),
+                                 QStringLiteral("node.inspect"), QStringLiteral("node.why")};
     return ids;
 }
 

@@ -135,6 +135,8 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
         finishLink(event->position());
     else if (gesture == Gesture::PressedRing)
         m_session.submit(command::TimeOutNode{m_gestureNode});
+    else if (gesture == Gesture::PressedNode && m_session.hasChosenViewpoint())
+        (m_original ? m_original->m_session : m_session).seeAs(m_gestureNode);
     else if (gesture == Gesture::Crown)
         finishCrown(event->position());
     else if (gesture == Gesture::Line)

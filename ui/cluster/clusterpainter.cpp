@@ -144,6 +144,8 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     now.clearings = clearingsOf(picture);
     now.frames = picture.frames;
     now.pairs = picture.pairs;
+    if (const NodeShape* lit = picture.node(picture.viewpoint))
+        now.light = lit->center;
     if (m_resting == now)
         return;
     m_resting = std::move(now);
@@ -158,7 +160,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
 
 void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
 {
-    drawGround(painter, picture.size);
+    drawGround(painter, picture);
     for (const PairShape& pair : picture.pairs)
         drawPair(painter, pair);
     for (const FrameShape& frame : picture.frames)
@@ -186,12 +188,15 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
     }
 }
 
-void ClusterPainter::drawGround(QPainter& painter, QSizeF size) const
+// From a node's viewpoint, the rest of the cluster lies in the shade.
+void ClusterPainter::drawGround(QPainter& painter, const Picture& picture) const
 {
-    const QRectF area(QPointF(), size);
-    QRadialGradient gradient(area.center(), std::hypot(size.width(), size.height()) * 0.55);
-    gradient.setColorAt(0, m_theme.color(ColorRole::Canvas));
-    gradient.setColorAt(1, m_theme.color(ColorRole::CanvasEdge));
+    const QRectF area(QPointF(), picture.size);
+    const NodeShape* lit = picture.node(picture.viewpoint);
+    QRadialGradient gradient(lit ? lit->center : area.center(), std::hypot(area.width(), area.height()) * (lit ? 0.3 : 0.55));
+    const QColor light = m_theme.color(ColorRole::Canvas), edge = m_theme.color(ColorRole::CanvasEdge), ink = m_theme.color(ColorRole::Text);
+    gradient.setColorAt(0, lit && m_theme.isDark() ? mixed(light, ink, 0.1) : light);
+    gradient.setColorAt(1, lit && !m_theme.isDark() ? mixed(edge, ink, 0.07) : edge);
     painter.fillRect(area, gradient);
 }
 

@@ -61,6 +61,8 @@ public:
     void drawBadge(QPainter& painter, const PacketShape& packet, bool showsTerms = true) const; // a large packet
     void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
     void drawSide(QPainter& painter, const SideShape& side) const;
+    void drawOutline(QPainter& painter, const NodeShape& node) const;
+    static void drawEye(QPainter& painter, QPointF center, double scale, const QColor& color);
 
 private:
     struct Resting { // what the kept layer was drawn from
@@ -71,6 +73,7 @@ private:
         std::vector<QRectF> clearings; // crowns and words, which the sides avoid
         std::vector<FrameShape> frames;
         std::vector<PairShape> pairs;
+        std::optional<QPointF> light;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
 
@@ -79,10 +82,11 @@ private:
         std::vector<Cell> cells;
         std::vector<Stretch> stretches;
         QRectF room;
-        bool showsTerm = false;
+        bool showsTerm = false, isOutline = false;
         friend bool operator==(const KeptWords&, const KeptWords&) = default;
     };
 
+    static constexpr double hearsayOpacity = 0.55;
     static constexpr QMarginsF wordsRim{8, 3, 8, 3}; // how far stampWords() may draw outside of its room
 
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
@@ -104,7 +108,7 @@ private:
     void stampBadge(QPainter& painter, PacketShape packet, bool showsTerms);
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
     void drawLogMarks(QPainter& painter, const NodeShape& node);
-    void drawGround(QPainter& painter, QSizeF size) const;
+    void drawGround(QPainter& painter, const Picture& picture) const;
     void drawFrame(QPainter& painter, const FrameShape& frame) const;
     void drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale);
     void stampOn(QPainter& painter, const Words& words, const QColor& ground, double scale);

@@ -28,7 +28,6 @@ using picture::Layout;
 
 namespace {
 
-constexpr std::chrono::milliseconds fadeOfEnded{650};
 constexpr std::chrono::milliseconds usualFrame{16};
 const QString settingArrangement = QStringLiteral("picture/arrangement");
 
@@ -56,6 +55,10 @@ ClusterView::ClusterView(Session& session, ThemeManager& themes, ActionRegistry&
     connect(&m_session, &Session::selectionChanged, this, &ClusterView::onSelectionChanged);
     connect(&m_session, &Session::hoverChanged, this, qOverload<>(&QWidget::update));
     connect(&m_session, &Session::transportChanged, this, qOverload<>(&QWidget::update));
+    connect(&m_session, &Session::viewpointChanged, this, [this] {
+        m_badgesAfter.reset();
+        update();
+    });
     connect(&m_session, &Session::opened, this, &ClusterView::onOpened);
     connect(&m_themes, &ThemeManager::changed, this, [this] {
         m_painter.setTheme(m_themes.theme());
@@ -116,6 +119,9 @@ void ClusterView::mirror(ClusterView* original)
     m_twin = original;
     original->m_twin = this;
     installEventFilter(m_twin);
+    const auto seeAlike = [this, original] { m_session.seeAs(original->m_session.viewpoint()); };
+    connect(&original->m_session, &Session::viewpointChanged, this, seeAlike);
+    connect(&m_session, &Session::opened, this, seeAlike);
     connect(original, &ClusterView::layoutChanged, this, qOverload<>(&QWidget::update));
     connect(&original->m_session, &Session::transportChanged, this, qOverload<>(&QWidget::update));
 }
@@ -301,8 +307,8 @@ picture::Picture ClusterView::rebuild()
 {
     picture::Look look = lookNow();
     // A node joins, or goes to another side or data center: the rest makes room.
-    const raft::trace::ClusterState& model = look.model ? *look.model : m_session.state();
-    Standing now{model.nodes.size(), !model.dataCenters.isEmpty()};
+    const raft::trace::ClusterState& model = look.model ? *look.model : m_session.shownState();
+    Standing now{model.nodes.size(), model.viewpoint.isEmpty() ? !model.dataCenters.isEmpty() : m_standing.hasDataCenters};
     if (now.hasDataCenters && !m_standing.hasDataCenters) // Only the ring shows them.
         m_layout.arrangement = look.layout.arrangement = Arrangement::Ring;
     if (m_layout.arrangement != Arrangement::Free)
@@ -327,7 +333,7 @@ picture::Picture ClusterView::rebuild()
     }
     if (m_link && !m_link->isHidden())
         look.whyLink = m_link->size();
-    picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));
+    picture::Picture before = std::exchange(m_picture, picture::build(m_session.shownState(), look));
     if (!look.whyLink.isEmpty())
         m_link->move(m_picture.whyLink.isNull() ? QPoint(width() - m_link->width(), 0) : m_picture.whyLink.topLeft().toPoint());
     for (picture::NodeShape& node : m_picture.nodes) {
@@ -347,12 +353,15 @@ picture::Look ClusterView::lookNow() const
     picture::Look look = lookAt(size(), m_themes.theme());
     look.header = &m_session.header();
     look.focus = focusIn(m_session);
-    if (!look.focus && m_caption && !m_caption->nodes.empty())
+    if (!look.focus && m_caption && !m_caption->nodes.empty() && m_session.viewpoint().isEmpty())
         look.focus = scene::Focus{scene::Focus::Source::Sentence, m_caption->nodes};
     // Wording the badges takes a quarter of the time, and only an event changes them.
-    if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
-        m_badges = look.badges ? rulesets::badges(m_session.state()) : QStringList();
+    if (std::exchange(m_badgesAfter, m_session.shownState().n) != m_session.shownState().n)
+        m_badges = look.badges ? rulesets::badges(m_session.shownState()) : QStringList();
     look.wordedBadges = m_badges;
+    if (!m_caption && !m_session.hasStops() && !m_original) // A lesson or a question moves on by itself.
+        look.wayBack = tr("Hold %1 for the truth. Esc returns.").arg(m_actions.shortcutText(QStringLiteral("view.truth"))).toStdString();
+    look.isAsking = m_session.hasStops();
     const bool areLogsInView = m_logs && m_logs->isVisible();
     if (areLogsInView)
         look.logs = m_logsRoom();
@@ -365,8 +374,8 @@ picture::Look ClusterView::lookNow() const
 // The half with more nodes decides the places, or else the one with a partition, or else the left one.
 void ClusterView::shareLayout(picture::Look& look) const
 {
-    const raft::trace::ClusterState& own = m_session.state();
-    const raft::trace::ClusterState& other = m_twin->m_session.state();
+    const raft::trace::ClusterState& own = m_session.shownState();
+    const raft::trace::ClusterState& other = m_twin->m_session.shownState();
     const auto rankOf = [](const raft::trace::ClusterState& state, bool isLeft) { return std::tuple(state.nodes.size(), !sidesOf(state).empty(), isLeft); };
     if (own.dataCenters == other.dataCenters && (own.dataCenters.isEmpty() || own.nodes.size() == other.nodes.size())
         && rankOf(other, m_original != nullptr) > rankOf(own, m_original == nullptr))
@@ -377,7 +386,7 @@ void ClusterView::shareLayout(picture::Look& look) const
 
 scene::Scene ClusterView::sceneNow() const
 {
-    return picture::sceneOf(m_session.state(), lookNow());
+    return picture::sceneOf(m_session.shownState(), lookNow());
 }
 
 picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
@@ -397,10 +406,10 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.progress = m_session.header().knows(raft::trace::Known::Progress);
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
-    look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
+    look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.shownState().clients.empty());
     look.isSlow = rate <= scene::fastestSlowMotion;
     if (m_session.isOpen())
-        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, rate);
+        look.news = m_news.at(*m_session.trace(), m_session.shownState(), look.playhead, rate);
     look.layout = source.m_layout;
     look.usualDelay = m_session.header().delay;
     return look;
@@ -412,7 +421,7 @@ void ClusterView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) con
     highlight.paused = true; // nothing moves on paper: one sees where to
     picture::ClusterPainter painting(theme);
     painting.setShapesOnly(true);
-    painting.paint(painter, picture::build(m_session.state(), lookAt(size, theme)), highlight, 1);
+    painting.paint(painter, picture::build(m_session.shownState(), lookAt(size, theme)), highlight, 1);
 }
 
 void ClusterView::paintEvent(QPaintEvent* event)
@@ -424,7 +433,7 @@ void ClusterView::paintEvent(QPaintEvent* event)
     picture::Highlight highlight;
     highlight.selected = m_session.selected();
     highlight.hovered = m_session.hovered();
-    if (const auto step = m_session.toldStep(); step && step->last == m_session.state().n && highlight.hovered == Subject()) {
+    if (const auto step = m_session.toldStep(); step && step->last == m_session.state().n && highlight.hovered == Subject() && m_session.viewpoint().isEmpty()) {
         if (raft::trace::Event input; m_session.trace()->read(step->first, input))
             highlight.hovered = NodeRef{input.node}; // so that the eye finds the node that the sentence is about
     }

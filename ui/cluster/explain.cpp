@@ -71,13 +71,10 @@ QString ClusterView::explainMark(QPointF point) const
             if (QLineF(vote.center, point).length() > node.radius * 0.16)
                 continue;
             const QString voter = text::of(vote.voter);
-            switch (vote.standing) {
-            case VoteStanding::Unknown: return tr("%1 has not answered.").arg(voter);
-            case VoteStanding::Granted: return tr("%1 said yes.").arg(voter);
-            case VoteStanding::Refused: return tr("%1 said no.").arg(voter);
-            case VoteStanding::GrantedInFlight: return tr("%1 said yes, but its reply has not arrived.").arg(voter);
-            case VoteStanding::RefusedInFlight: return tr("%1 said no, but its reply has not arrived.").arg(voter);
-            }
+            return (vote.standing == VoteStanding::Granted   ? tr("%1 said yes.")
+                    : vote.standing == VoteStanding::Refused ? tr("%1 said no.")
+                                                             : tr("No answer from %1 has arrived."))
+                .arg(voter);
         }
         if (node.timerLeft && std::abs(QLineF(node.center, point).length() - node.radius * 1.06) < node.radius * 0.1)
             return scene::aboutTimer();
@@ -87,9 +84,11 @@ QString ClusterView::explainMark(QPointF point) const
 
 QString ClusterView::describeNode(const raft::NodeId& id) const
 {
-    const NodeState* node = m_session.state().node(id);
+    const NodeState* node = m_session.shownState().node(id);
     if (!node)
         return {};
+    if (m_session.shownState().isHearsay(id))
+        return scene::aboutHearsay(*node, m_session.shownState());
     const QString name = text::of(id);
     const Header& header = m_session.header();
     if (!node->up && !header.knows(Known::Disks))
@@ -102,7 +101,7 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         lines << tr("%1 has not revealed its term yet.").arg(name);
     else
         lines << tr("%1, %2 in term %3").arg(name, Narrator::role(node->role), text::of(node->currentTerm));
-    if (const raft::Configuration* members = m_session.state().members(); members && !members->voters.empty()) {
+    if (const raft::Configuration* members = m_session.shownState().members(); members && !members->voters.empty()) {
         if (!members->isMember(id))
             lines << tr("It is not a member of the cluster.");
         else if (node->hasLostDisk())
@@ -120,17 +119,17 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         lines << tr("It is receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
     if (const QString own = rulesets::ownSettings(*node); !own.isEmpty())
         lines << tr("Differs from the cluster: %1.").arg(own);
-    for (const auto& active : m_session.state().faults) {
+    for (const auto& active : m_session.shownState().faults) {
         if (raft::trace::targetOf(active.fault) == id && !std::holds_alternative<raft::trace::fault::Pause>(active.fault))
             lines << QStringLiteral("⚠ ") + Narrator::fault(active.fault);
     }
     const bool isWithheld = std::ranges::any_of(m_picture.sides, [](const picture::SideShape& side) { return !side.hasMajority; });
-    for (const Side& side : isWithheld ? std::vector<Side>() : sidesOf(m_session.state())) {
+    for (const Side& side : isWithheld ? std::vector<Side>() : sidesOf(m_session.shownState())) {
         std::vector<raft::NodeId> nodes;
         for (const std::size_t i : side)
-            nodes.push_back(m_session.state().nodes[i].id);
+            nodes.push_back(m_session.shownState().nodes[i].id);
         if (std::ranges::count(nodes, id) > 0)
-            lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(nodes), standingOf(side, m_session.state()).label);
+            lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(nodes), standingOf(side, m_session.shownState()).label);
     }
     if (node->paused)
         lines << tr("It is paused. Packets wait in its inbox.");
@@ -148,9 +147,9 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     }
     if (!header.knows(Known::Timers))
         lines << tr("Its timers are unknown.");
-    if (scene::hasRingButton(m_session.state(), *node))
+    if (scene::hasRingButton(m_session.shownState(), *node))
         lines << scene::aboutRingButton();
-    if (node->electionTimer && !m_session.state().electionsByHand) {
+    if (node->electionTimer && !m_session.shownState().electionsByHand) {
         lines << tr("Its election timer expires in %1.")
                      .arg(text::duration(std::max(raft::Duration::zero(), node->electionTimer->deadline - m_session.playhead())));
     }
@@ -159,17 +158,18 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
 
 QString ClusterView::explainEntry(const EntryRef& ref) const
 {
-    const NodeState* node = m_session.state().node(ref.node);
+    const NodeState* node = m_session.shownState().node(ref.node);
     if (!node || !node->log.contains(ref.index))
         return {};
     const raft::Entry& entry = *node->log.at(ref.index);
-    return tr("Entry %1 of term %2 on %3: %4\n%5")
-        .arg(text::of(ref.index), text::of(entry.term), text::of(ref.node), Narrator::entry(entry), entryStanding(m_session.header(), *node, ref.index));
+    const QString standing = m_session.shownState().isHearsay(node->id) ? QString(scene::aboutKnownLog(*node, m_session.shownState()))
+                                                                        : entryStanding(m_session.header(), *node, ref.index);
+    return tr("Entry %1 of term %2 on %3: %4\n%5").arg(text::of(ref.index), text::of(entry.term), text::of(ref.node), Narrator::entry(entry), standing);
 }
 
 QString ClusterView::explainPacket(const raft::PacketId& id) const
 {
-    const ClusterState& state = m_session.state();
+    const ClusterState& state = m_session.shownState();
     const auto describe = [](const PacketState& packet) {
         const QString way = tr("%1 → %2").arg(text::of(packet.from), text::of(packet.to));
         return packet.msg ? way + QLatin1Char('\n') + scene::meaningOf(kindOf(*packet.msg)) + QLatin1Char('\n') + Narrator::message(*packet.msg) : way;
@@ -177,7 +177,9 @@ QString ClusterView::explainPacket(const raft::PacketId& id) const
     if (const auto found = state.inFlight.find(id); found != state.inFlight.end()) {
         const PacketState& packet = found->second;
         QString when;
-        if (packet.where == raft::PacketPlace::Gate)
+        if (!state.viewpoint.isEmpty())
+            when = packet.from == state.viewpoint ? tr("%1 cannot see whether it arrives.").arg(text::of(packet.from)) : tr("Arrived.");
+        else if (packet.where == raft::PacketPlace::Gate)
             when = tr("Held on this link.");
         else if (packet.where == raft::PacketPlace::Inbox)
             when = tr("Waiting in the inbox of a paused node.");
@@ -196,7 +198,7 @@ QString ClusterView::explainPacket(const raft::PacketId& id) const
 
 QString ClusterView::explainLink(const LinkRef& link) const
 {
-    const ClusterState& state = m_session.state();
+    const ClusterState& state = m_session.shownState();
     const QString from = text::of(link.from), to = text::of(link.to);
     const raft::index::LinkEffect effect = raft::index::LinkFaults(state, m_session.playhead()).effectOn(link.from, link.to);
     QString flows = explainFlows(link);
@@ -216,7 +218,7 @@ QString ClusterView::explainFlows(const LinkRef& link) const
 {
     QString words;
     for (const picture::FlowShape& flow : m_picture.flows) {
-        if (flow.from != link.from || flow.to != link.to)
+        if (flow.from != link.from || flow.to != link.to || !m_picture.viewpoint.isEmpty()) // A node keeps too few to count.
             continue;
         QStringList parts;
         const auto add = [&parts](const QString& part, std::size_t count) {
@@ -237,7 +239,7 @@ QString ClusterView::explainFlows(const LinkRef& link) const
 
 std::optional<raft::NodeId> ClusterView::nodeOf(int item) const
 {
-    const auto& nodes = m_session.state().nodes;
+    const auto& nodes = m_session.shownState().nodes;
     return item >= 0 && item < static_cast<int>(nodes.size()) ? std::optional(nodes[static_cast<std::size_t>(item)].id) : std::nullopt;
 }
 
@@ -245,7 +247,7 @@ std::optional<raft::NodeId> ClusterView::nodeOf(int item) const
 int ClusterView::itemCount() const
 {
     const bool isBetween = std::holds_alternative<PacketRef>(m_session.selected()) || std::holds_alternative<LinkRef>(m_session.selected());
-    return static_cast<int>(m_session.state().nodes.size()) + (isBetween ? 1 : 0);
+    return static_cast<int>(m_session.shownState().nodes.size()) + (isBetween ? 1 : 0);
 }
 
 QString ClusterView::itemName(int item) const

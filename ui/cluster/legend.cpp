@@ -127,6 +127,18 @@ void drawSideSample(QPainter& painter, const Theme& theme)
     ClusterPainter(theme).drawSide(painter, side);
 }
 
+void drawEyeSample(QPainter& painter, const Theme& theme)
+{
+    ClusterPainter::drawEye(painter, {}, 1.3, theme.color(ColorRole::Fault));
+}
+
+void drawOutlineSample(QPainter& painter, const Theme& theme)
+{
+    picture::NodeShape node;
+    node.radius = 10.5;
+    ClusterPainter(theme).drawOutline(painter, node);
+}
+
 } // namespace
 
 enum class Legend::Mark : std::uint8_t {
@@ -150,6 +162,8 @@ enum class Legend::Mark : std::uint8_t {
     NextIndex,
     CutLink,
     PartitionSide,
+    ViewerOnly,
+    Hearsay,
 };
 
 struct Legend::Symbol {
@@ -197,7 +211,7 @@ void Legend::addPresentMarks()
         if (isPresent && std::ranges::find(m_seen, mark) == m_seen.end())
             m_seen.insert(m_seen.begin(), mark);
     };
-    const raft::trace::ClusterState& state = m_session.state();
+    const raft::trace::ClusterState& state = m_session.shownState();
     for (const raft::trace::NodeState& node : state.nodes) {
         add(Mark::Leader, node.role == raft::Role::Leader);
         add(Mark::Candidate, node.role == raft::Role::Candidate);
@@ -211,7 +225,7 @@ void Legend::addPresentMarks()
     const raft::index::EventSet truncations(m_session.index().events(), [](const auto& event) {
         return event.template is<raft::LogTruncated>();
     });
-    add(Mark::Overwritten, truncations.before(state.n + 1) != 0);
+    add(Mark::Overwritten, state.viewpoint.isEmpty() && truncations.before(state.n + 1) != 0);
 
     using raft::MessageKind;
     const auto wasSent = [&state](MessageKind kind) {
@@ -228,8 +242,11 @@ void Legend::addPresentMarks()
     const picture::Picture& picture = m_picture.shownPicture();
     add(Mark::CutLink, std::ranges::any_of(picture.links, &picture::LinkShape::cut));
     add(Mark::PartitionSide, !picture.sides.empty());
-    for (const picture::NodeShape& node : picture.nodes)
+    for (const picture::NodeShape& node : picture.nodes) {
         add(Mark::NotShown, !std::ranges::all_of(node.stretches, &picture::Stretch::isSnapshot));
+        add(Mark::ViewerOnly, !node.words.remark.isEmpty());
+        add(Mark::Hearsay, node.isOutline);
+    }
     if (m_seen.size() != before)
         fill();
 }
@@ -257,7 +274,9 @@ std::vector<std::vector<Legend::Symbol>> Legend::symbols() const
              {Mark::Heartbeat, messageSample(MessageKind::Heartbeat), tr("Heartbeat")},
              {Mark::NextIndex, drawNextIndexSample, tr("nextIndex")},
              {Mark::CutLink, drawCutSample, tr("Cut link")},
-             {Mark::PartitionSide, drawSideSample, tr("Side of a partition")}}};
+             {Mark::PartitionSide, drawSideSample, tr("Side of a partition")},
+             {Mark::ViewerOnly, drawEyeSample, tr("Only you know this")},
+             {Mark::Hearsay, drawOutlineSample, tr("Known only from messages")}}};
 }
 
 void Legend::fill()
@@ -291,6 +310,7 @@ void Legend::fill()
     QLabel* note = label(
         m_showsTimers ? tr("Numbers and colors show the term. A node's outer ring is its election timer.")
                       : tr("Numbers and colors show the term."));
+    note->setText(note->text() + u' ' + tr("A mark inside a node is something that it knows."));
     setKind(note, "muted");
     note->setContentsMargins(0, 2, 0, 4);
     grid->addWidget(note, 0, 0, 1, 4);

@@ -71,9 +71,9 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(node.center, node.radius * selectionRing, node.radius * selectionRing);
     }
-    drawGlow(painter, node);
     const QPointF reach = QPointF(1, 1) * (node.radius * 1.25 + 2);
-    if (isExposed({node.center - reach, node.center + reach})) {
+    node.isOutline ? drawOutline(painter, node) : drawGlow(painter, node);
+    if (!node.isOutline && isExposed({node.center - reach, node.center + reach})) {
         drawKeptBody(painter, node);
         drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
         stampVotes(painter, node);
@@ -103,6 +103,30 @@ void ClusterPainter::drawSymbol(QPainter& painter, const NodeShape& node) const
         drawCandidateFlag(painter, node, m_theme);
     if (node.role == Role::Leader)
         drawCrownAt(painter, node.center - QPointF(0, node.radius * 1.13), node.radius * 1.2, m_theme.termColor(node.term.value()), true);
+}
+
+// The term is the last one that was heard, so it has a question mark.
+void ClusterPainter::drawOutline(QPainter& painter, const NodeShape& node) const
+{
+    const bool hasTerm = node.showsTerm && !node.term.isZero();
+    const QColor color = hasTerm ? m_theme.termColor(node.term.value()) : m_theme.color(ColorRole::TextMuted);
+    painter.save();
+    painter.setOpacity(m_theme.kind() == ThemeKind::HighContrast ? 1 : hearsayOpacity);
+    QPen dashes(color, std::max(1.2, node.radius * 0.04));
+    dashes.setDashPattern({2.5, 3});
+    painter.setPen(dashes);
+    painter.setBrush(Qt::NoBrush);
+    painter.drawEllipse(node.center, node.radius * 0.86, node.radius * 0.86);
+    if (node.isTakenForLeader)
+        drawCrownAt(painter, node.center - QPointF(0, node.radius * 0.95), std::max(node.radius, 18.0), color, false);
+    painter.setOpacity(1);
+    QFont font = m_theme.font(FontRole::NodeTerm);
+    font.setPixelSize(std::max(9, static_cast<int>(node.radius * (node.term.value() > 99 ? 0.34 : 0.45))));
+    painter.setFont(font);
+    painter.setPen(m_theme.color(ColorRole::TextMuted));
+    const QPointF corner(node.radius, node.radius);
+    painter.drawText(QRectF(node.center - corner, node.center + corner), Qt::AlignCenter, (hasTerm ? QString(text::of(node.term)) : QString()) + u'?');
+    painter.restore();
 }
 
 // From near: what is left of the timer, under the term.
@@ -307,22 +331,14 @@ void ClusterPainter::drawVotes(QPainter& painter, const NodeShape& node) const
             painter.setBrush(term);
             painter.drawEllipse(vote.center, r * 1.15, r * 1.15);
             break;
-        case VoteStanding::GrantedInFlight: // granted, its answer on the way: a ring with a dot
-            painter.setPen(QPen(term, thin * 1.3));
-            painter.drawEllipse(vote.center, r, r);
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(term);
-            painter.drawEllipse(vote.center, r * 0.4, r * 0.4);
-            break;
-        case VoteStanding::RefusedInFlight:
         case VoteStanding::Refused:
             painter.setPen(QPen(color, thin * 1.4, Qt::SolidLine, Qt::RoundCap));
-            painter.setOpacity(vote.standing == VoteStanding::Refused ? 1.0 : 0.55);
             painter.drawLine(vote.center + QPointF(-r, -r) * 0.8, vote.center + QPointF(r, r) * 0.8);
             painter.drawLine(vote.center + QPointF(-r, r) * 0.8, vote.center + QPointF(r, -r) * 0.8);
-            painter.setOpacity(1.0);
             break;
-        case VoteStanding::Unknown: painter.drawEllipse(vote.center, r, r); break;
+        case VoteStanding::Unknown:
+        case VoteStanding::GrantedInFlight:
+        case VoteStanding::RefusedInFlight: painter.drawEllipse(vote.center, r, r); break;
         }
     }
 }

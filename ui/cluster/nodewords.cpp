@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The lines of text beside a node: its name and role above its log, and its ballot below it.
+// The lines of text beside a node: its name and role above its log, and its remark and ballot below it.
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/ruler.h"
@@ -38,14 +38,19 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
                          FontRole::Small,
                          node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted});
 
-    if (const QString ballot = node.words.ballot; !ballot.isEmpty() && node.overwritten.empty()) {
-        const double top =
-            node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
-        const double width = std::min(node.room.width(), widthOf(ballot, FontRole::Small));
-        if (const QRectF room(leftIn(node, width), top, width, noteHeight * typeScale);
-            room.bottom() <= node.room.bottom() + 1)
-            lines.push_back({ballot, room, FontRole::Small});
-    }
+    double top = node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
+    const auto addBelow = [&](Words line) {
+        const double eye = line.hasEye ? eyeWidth * typeScale : 0;
+        const double width = std::min(node.room.width(), eye + widthOf(line.text, line.font));
+        line.room = {leftIn(node, width), top, width, noteHeight * typeScale};
+        if (line.text.isEmpty() || !node.overwritten.empty() || line.room.bottom() > node.room.bottom() + 1)
+            return;
+        top = line.room.bottom();
+        lines.push_back(std::move(line));
+    };
+    addBelow({node.words.remark, {}, FontRole::Small, ColorRole::Fault, true});
+    for (const QString& line : QString(node.words.ballot).split(u'\n'))
+        addBelow({line, {}, FontRole::Small, node.isOutline ? ColorRole::TextMuted : ColorRole::Text});
     return lines;
 }
 

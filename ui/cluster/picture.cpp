@@ -4,6 +4,7 @@
 #include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/cards.h"
@@ -52,10 +53,9 @@ NodeShape shapeOf(const ClusterState& state, const NodeState& node, const Config
     shape.paused = node.paused;
     shape.hasOwnSettings = !node.ownRules.empty() || node.ownTuning;
     shape.pendingWrites = node.disk.pending.size();
-    if (!members.voters.empty()) {
-        shape.member = members.isMember(node.id);
-        shape.voter = shape.member && node.configurationOr(members).isVoter(node.id);
-    }
+    shape.voter = members.voters.empty() || node.configurationOr(members).isVoter(node.id);
+    shape.isOutline = state.isHearsay(node.id);
+    shape.isTakenForLeader = scene::isTakenForLeader(node, state);
     if (node.incoming && node.incoming->total > 0)
         shape.received = std::clamp(static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total), 0.0, 1.0);
     shape.hasRingButton = scene::hasRingButton(state, node);
@@ -104,7 +104,8 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
             continue;
         const QPointF way = voter->center - shape.center;
         const double length = std::max(1.0, lengthOf(way));
-        shape.votes.push_back({vote.voter, shape.center + way / length * (shape.radius * voteOrbit), vote.standing});
+        const bool hasArrived = vote.standing == VoteStanding::Granted || vote.standing == VoteStanding::Refused;
+        shape.votes.push_back({vote.voter, shape.center + way / length * (shape.radius * voteOrbit), hasArrived ? vote.standing : VoteStanding::Unknown});
     }
     if (picture.nodes.size() <= mostMeshed)
         spreadVotes(shape, picture.middle);
@@ -113,10 +114,11 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
 // Between two data centers, their line stands for all links, except those that differ from the others.
 void addLinks(Picture& picture, const ClusterState& state, const Look& look)
 {
-    const bool mesh = look.allLinks && picture.nodes.size() <= mostMeshed;
+    const bool mesh = look.allLinks && picture.nodes.size() <= mostMeshed && state.viewpoint.isEmpty();
     // In rows the leader's links would run through all the others.
     const bool hasRoom = picture.arrangement == Arrangement::Ring || picture.nodes.size() <= mostInRows;
-    const NodeState* leader = look.allLinks && hasRoom ? state.leader() : nullptr;
+    const NodeState* hub = state.viewpoint.isEmpty() ? state.leader() : state.node(state.viewpoint);
+    const NodeState* leader = look.allLinks && hasRoom ? hub : nullptr;
     const bool isWhole = state.faults.empty();
     using raft::index::LinkState;
     const raft::index::LinkFaults faults(state, look.playhead);
@@ -325,7 +327,7 @@ void addNodes(Picture& picture, const ClusterState& state, const Look& look)
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
         });
         shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !raft::index::canCommit(state, node);
-        shape.words = scene::labelOf(node, state, {look.roles, shape.lacksMajority});
+        shape.words = scene::labelOf(node, state, {look.roles, shape.lacksMajority, scene::shortestAgeOf(look)});
         picture.nodes.push_back(std::move(shape));
     }
 }
@@ -439,6 +441,7 @@ Picture build(const ClusterState& state, const Look& look)
     const scene::Scene scene = sceneOf(state, look);
     Picture picture;
     picture.size = look.size;
+    picture.viewpoint = state.viewpoint;
     picture.arrangement = look.layout.arrangement;
     if (const NodeState* leader = state.leader(); leader && leader->transfer && leader->transfer->isUnderWay())
         picture.transfer = TransferMark{leader->id, leader->transfer->to, leader->transfer->what == TransferChanged::What::TimeoutNow};

@@ -76,8 +76,9 @@ struct NodeShape {
     bool hasOwnSettings = false;     // its rules or timers differ from the cluster's
     bool isImpaired = false;         // a fault acts on its disk, its clock or its speed
     bool lacksMajority = false;      // a leader that cannot commit
-    bool member = true;              // of the configuration that counts now …
-    bool voter = true;               // … with a vote, as far as it knows itself
+    bool voter = true;               // as far as it knows itself
+    bool isOutline = false;          // All that is drawn is what another node has heard of it …
+    bool isTakenForLeader = false;   // … and believes.
     scene::NodeLabel words;
     QString note;                    // while it is in focus …
     QRectF noteRoom;                 // … in this room
@@ -132,7 +133,7 @@ struct PacketShape {
     QPointF center;
     double bearing = 0;   // of its flight, degrees
     Fate fate = Fate::InFlight;
-    double fade = 1;      // 1 = here, falling to 0 when it has ended
+    double fade = 1;      // 1 = here, falling to 0 when it has ended or leaves a node's sight
     bool isCopy = false;
     bool faint = false;   // heartbeats and their answers
     std::shared_ptr<const raft::Message> msg; // of the one whose fields are shown
@@ -246,11 +247,15 @@ struct Words {
     QRectF room; // The type shrinks a little if that is too narrow.
     FontRole font = FontRole::Caption;
     ColorRole color = ColorRole::Text;
+    bool hasEye = false; // at the left of its room; only the viewer knows this
     friend bool operator==(const Words&, const Words&) = default;
 };
 
+inline constexpr double eyeWidth = 15; // at scale 1, with the gap behind it
+
 struct Picture {
     QSizeF size;
+    raft::NodeId viewpoint; // The light is on this node.
     QPointF middle;    // of the ring
     double radius = 0; // of a node
     std::vector<NodeShape> nodes;
@@ -279,7 +284,7 @@ struct Picture {
     const NodeShape* node(const raft::NodeId& id) const;
     // The crown of the leader, which can be dragged to another node; empty where nobody leads.
     QRectF crownOf(const NodeShape& node) const;
-    std::vector<Words> linesOf(const NodeShape& node) const; // its name, its role and its ballot
+    std::vector<Words> linesOf(const NodeShape& node) const; // its name, its role, and what is below
     QRectF wordsOf(const NodeShape& node) const;             // the part of its room that they and its log fill
     bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
     raft::NodeId ringButtonAt(QPointF point) const; // whose it is; empty if there is none

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/traffic.h"
 
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
 
@@ -132,7 +133,7 @@ public:
             addFlows();
         m_picture.packets.reserve(m_state.inFlight.size());
         m_isLarge = hasRoomForLarge();
-        addEnded();
+        m_state.viewpoint.isEmpty() ? addEnded() : addArrivals();
         addFlying();
     }
 
@@ -233,10 +234,20 @@ private:
         }
     }
 
+    LinkShape inSight(LinkShape lane) const
+    {
+        if (m_state.viewpoint.isEmpty())
+            return lane;
+        const bool leaves = lane.from == m_state.viewpoint;
+        (leaves ? lane.end : lane.start) = lane.at(leaves ? scene::sight : 1 - scene::sight);
+        lane.control = (lane.start + lane.end) / 2;
+        return lane;
+    }
+
     void addRibbon(std::size_t lane, const std::vector<FlowShape*>& flows)
     {
         RibbonShape ribbon;
-        ribbon.lane = m_lanes.at(lane);
+        ribbon.lane = inSight(m_lanes.at(lane));
         for (const FlowShape* flow : flows) {
             ribbon.term = std::max(ribbon.term, flow->term);
             ribbon.faint = ribbon.faint && flow->faint;
@@ -289,7 +300,7 @@ private:
             constexpr double usualNode = 40; // Messages shrink with smaller nodes.
             enlarge(shape, scene::cargoOf(*packet.msg), m_picture.typeScale * std::clamp(std::round(m_picture.radius / usualNode * 10) / 10, 0.8, 1.0));
         }
-        if (m_isLarge && shape.fate == Fate::InFlight && !shape.faint)
+        if (m_isLarge && shape.fate == Fate::InFlight && !shape.faint && shape.fade == 1)
             shape.flown = QLineF(lane.start, shape.center).length();
         if (isArriving && !shape.size.isEmpty()) {
             // A large one would hide its node, so it lands or fades in half the time.
@@ -313,6 +324,25 @@ private:
             shape.fate = ended.lost ? Fate::Lost : Fate::Delivered;
             shape.fade = 1.0 - static_cast<double>(since.count()) / static_cast<double>(std::max<std::int64_t>(1, m_look.fade.count()));
             put(shape, ended.packet, *lane, shareAtEnd(ended, *lane));
+        }
+    }
+
+    // A node sees a packet only once it is there. The latest on each link glides the last part of its way, and fades.
+    void addArrivals()
+    {
+        std::map<std::size_t, const EndedPacket*> latest;
+        for (const EndedPacket& ended : m_state.ended) {
+            const PacketShape shape = packetOf(ended.packet);
+            const auto lane = m_lanes.find(shape.from, shape.to);
+            if (lane && isRecent(ended) && isShown(m_look.show, shape.kind, shape.faint) && !isInFlow(ended.packet, shape)
+                && (!shape.faint || !latest.contains(*lane) || packetOf(latest[*lane]->packet).faint))
+                latest[*lane] = &ended;
+        }
+        for (const auto& [lane, ended] : latest) {
+            const double age = std::chrono::duration<double>(m_look.playhead - ended->endedAt) / m_look.fade;
+            PacketShape shape = packetOf(ended->packet);
+            shape.fade = 1 - age * age;
+            put(shape, ended->packet, lane, scene::firstSeenAt + (1 - scene::firstSeenAt) * age);
         }
     }
 
@@ -354,7 +384,10 @@ private:
                 shape.fate = Fate::InInbox;
                 share = 1.0 - 0.02 * static_cast<double>(waiting++ % 8);
             }
-            put(shape, packet, *lane, share);
+            if (packet.from == m_state.viewpoint)
+                shape.fade = std::min(1.0, 2 * (1 - share / scene::sight));
+            if (shape.fade > 0)
+                put(shape, packet, *lane, share);
         }
     }
 

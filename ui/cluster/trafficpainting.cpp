@@ -25,7 +25,7 @@ constexpr double markRim = 6; // The ring of a chosen packet and its arrow stand
 
 double opacityOf(const PacketShape& packet)
 {
-    return packet.fate == Fate::Lost ? std::min(1.0, packet.fade * 1.4) : packet.fate == Fate::Delivered ? packet.fade * 0.6 : 1.0;
+    return packet.fate == Fate::Lost ? std::min(1.0, packet.fade * 1.4) : packet.fate == Fate::Delivered ? packet.fade * 0.6 : packet.fade;
 }
 
 // A triangle points by itself, and so does a tail.
@@ -99,7 +99,7 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
     for (const PacketShape& packet : picture.packets) {
         if (!isExposed(boundsOf(packet).adjusted(-markRim, -markRim, markRim, markRim)) || isHidden(packet, picture))
             continue;
-        const bool fades = packet.fate == Fate::Delivered || packet.fate == Fate::Lost;
+        const bool fades = opacityOf(packet) < 1;
         if (fades || faded)
             painter.setOpacity(opacityOf(packet));
         faded = fades;

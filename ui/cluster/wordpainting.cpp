@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
@@ -37,7 +38,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     if (m_shapesOnly || isHere(highlight.hovered) || isHere(highlight.selected))
         return draw(painter, highlight);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    KeptWords words{lines, node.log, node.stretches, room, node.showsTerm};
+    KeptWords words{lines, node.log, node.stretches, room, node.showsTerm, node.isOutline};
     auto& [drawnFrom, pixmap] = m_words[node.id];
     if (pixmap.isNull() || drawnFrom != words) {
         drawnFrom = std::move(words);
@@ -57,6 +58,11 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
 void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double scale, bool hasGround) const
 {
     constexpr double leastSqueeze = 0.75;
+    if (words.hasEye) {
+        const double eye = eyeWidth * scale;
+        drawFitted(painter, {words.text, words.room.adjusted(eye, 0, 0, 0), words.font, words.color}, scale, hasGround);
+        return drawEye(painter, {words.room.left() + 0.4 * eye, words.room.center().y()}, scale, m_theme.color(words.color));
+    }
     const double width = sizeOfWords(words.text, words.font, scale).width();
     const double squeeze = std::clamp(words.room.width() / std::max(1.0, width), leastSqueeze, 1.0);
     const QRectF room(QPointF(), words.room.size() / squeeze);
@@ -68,6 +74,18 @@ void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double sc
     const QString fitted = room.width() + 0.5 >= width ? words.text : QFontMetricsF(painter.font()).elidedText(words.text, Qt::ElideMiddle, room.width());
     hasGround ? drawWords(painter, room, Qt::AlignCenter, fitted) : painter.drawText(room, Qt::AlignCenter | Qt::TextDontClip, fitted);
     painter.restore();
+}
+
+void ClusterPainter::drawEye(QPainter& painter, QPointF center, double scale, const QColor& color)
+{
+    const QPointF across(5.5 * scale, 0), up(0, 7 * scale);
+    QPainterPath lids(center - across);
+    lids.quadTo(center - up, center + across);
+    lids.quadTo(center + up, center - across);
+    painter.strokePath(lids, QPen(color, 1.1 * scale, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawEllipse(center, 1.7 * scale, 1.7 * scale);
 }
 
 // On a breath of the ground's colour, so that no line runs through the words. In large type they may stand out of their room, but are
@@ -191,6 +209,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.color(ColorRole::Canvas, 0.72));
     painter.drawRoundedRect(node.logRect.adjusted(-3, -2, 3, 2), 3, 3);
+    painter.setOpacity(node.isOutline ? hearsayOpacity : 1);
     for (const Stretch& stretch : node.stretches)
         drawStretch(painter, stretch);
     for (const Cell& cell : node.log) {
@@ -202,6 +221,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
             painter.drawRoundedRect(cell.rect.adjusted(-2, -2, 2, 2), 2, 2);
         }
     }
+    painter.setOpacity(1);
 }
 
 } // namespace ui::picture

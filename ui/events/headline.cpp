@@ -114,6 +114,11 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_reading, &QTimer::timeout, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::refresh);
     connect(&m_session, &Session::transportChanged, this, &Headline::refresh);
+    connect(&m_session, &Session::viewpointChanged, this, [this] {
+        m_reading.stop();
+        m_force = true;
+        refresh();
+    });
     connect(&m_session, &Session::refreshed, this, &Headline::alert);
     connect(&m_session, &Session::frameChanged, this, &Headline::watchForKeyMoment);
     connect(&m_session, &Session::selectionChanged, this, [this] {
@@ -181,7 +186,7 @@ void Headline::watchForKeyMoment()
         return;
     constexpr std::uint64_t mostPerFrame = 200; // More is a jump.
     const bool isTeaching = m_session.rate() <= scene::fastestSlowMotion && m_session.rate() >= slowestLingering;
-    const bool isWanted = m_lingers && isVisible() && plays() && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
+    const bool isWanted = m_lingers && m_session.viewpoint().isEmpty() && isVisible() && plays() && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
     m_key = isWanted ? nextKeyMoment(m_keysSeen, m_session.state(), *m_session.trace(), m_session.index()) : 0;
     m_keysSeen = m_key != 0 ? m_key : now;
     if (Event event; m_key != 0 && m_session.trace()->read(m_key, event)) {
@@ -277,6 +282,32 @@ bool Headline::tellStep()
     m_force = true;
     fit();
     return true;
+}
+
+// From a node's viewpoint, only a new term or role cuts a sentence short.
+void Headline::tellAsNode()
+{
+    const NodeSteps steps(m_session.index(), m_session.viewpoint());
+    const std::uint64_t n = m_session.state().n;
+    std::optional<StepSpan> step = m_session.isStepping() ? steps.at(n) : steps.newsAt(n);
+    if (const auto turn = steps.turnAt(n); plays() && m_reading.isActive() && m_shown <= n)
+        step = turn && turn->first > m_shown ? turn : RunSteps(m_session.index()).at(m_shown);
+    dropAftermath();
+    const std::uint64_t first = step ? step->first : 0;
+    const bool isNew = std::exchange(m_shown, first) != first;
+    m_shownAt = step ? m_session.index().events().timeOf(first) : Time();
+    const bool isDated = m_session.playhead() > m_shownAt + scene::captionStaysCurrent;
+    if (std::exchange(m_isDated, isDated) == isDated && !isNew && !m_force && plays())
+        return;
+    const StepStory story = step ? m_session.tell(*step) : StepStory{tr("%1 has not started yet.").arg(text::of(m_session.viewpoint())).toStdString(), {}};
+    if (isNew && plays())
+        m_reading.start(readingTime(story.sentence));
+    m_force = false;
+    m_words = story.sentence;
+    m_showsReasons = true;
+    m_background->setText(story.reasons);
+    m_section->setText(text::citation(story.citation));
+    fit();
 }
 
 bool Headline::tellOwnWords()
@@ -436,6 +467,8 @@ QString Headline::explanation() const
 
 void Headline::refresh()
 {
+    if (!m_session.viewpoint().isEmpty())
+        return tellAsNode();
     const std::uint64_t n = pacedEvent(chosenEvent());
     if (tellStep() || tellOwnWords() || tellAftermath(n))
         return;
@@ -472,6 +505,8 @@ void Headline::refresh()
 // play in the past. A move back is silent, since it only undoes events.
 void Headline::alert()
 {
+    if (m_session.hasChosenViewpoint())
+        return;
     const ClusterState& state = m_session.state();
     const NodeState* leader = leaderInForce(state);
     const Heard now{leader ? std::optional(leader->id) : std::nullopt, leader ? leader->currentTerm : raft::Term(), state.violationCount, state.n};

@@ -79,6 +79,7 @@ private:
     std::uint64_t pacedEvent(std::uint64_t newest);
     bool plays() const;
     bool tellStep();
+    void tellAsNode();
     bool tellOwnWords();
     bool tellAftermath(std::uint64_t instead); // of that event
     void dropAftermath();

@@ -2,8 +2,11 @@
 #include "ui/export/film.h"
 
 #include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "ui/theme/textlines.h"
 
 #include <QEasingCurve>
@@ -113,17 +116,24 @@ QImage FilmScene::at(const Shot& shot)
     const FilmScript& script = m_options.script;
     // Before its first card, a lesson's picture already has only the parts that the card shows.
     const FilmCard* card = script.cards.empty() ? nullptr : &script.cards[static_cast<std::size_t>(std::max(0, shot.card))];
-    const raft::trace::ClusterState& state = shot.isHeld ? m_history.stateAfter(card->event) : m_history.stateAt(shot.at);
-    if (state.n > script.stagedUntil) {
-        card = nullptr;
-        readHeadline(state.n);
-    }
+    const raft::trace::ClusterState& truth = shot.isHeld ? m_history.stateAfter(card->event) : m_history.stateAt(shot.at);
     m_look.playhead = shot.at;
     m_look.isSlow = shot.isHeld || m_options.rate <= scene::fastestSlowMotion;
+    raft::NodeId viewpoint = script.seeAs;
+    if (truth.n > script.stagedUntil) {
+        card = nullptr;
+        viewpoint.isEmpty() ? readHeadline(truth.n) : readOwnStep(truth.n);
+    } else if (const auto ahead = static_cast<std::size_t>(shot.card + (shot.isHeld ? 0 : 1)); ahead < script.cards.size()) {
+        viewpoint = script.cards[ahead].seeAs;
+    }
+    std::optional<raft::trace::ClusterState> known;
+    if (!viewpoint.isEmpty())
+        known = scene::stateKnownFrom({viewpoint}, truth, *m_look.header, shot.at, m_look.isSlow ? Duration() : m_look.fade);
+    const raft::trace::ClusterState& state = known ? *known : truth;
     m_look.frame = Duration(shot.isHeld ? 0 : static_cast<std::int64_t>(windowFrameSeconds * m_options.rate * 1e6)); // flows where the window would show them
-    m_look.news = m_news.at(m_history.store(), state.n, shot.at, shot.isHeld ? 0 : m_options.rate);
+    m_look.news = m_news.at(m_history.store(), state, shot.at, shot.isHeld ? 0 : m_options.rate);
     m_look.focus.reset();
-    if (card && shot.isHeld && !card->focus.empty())
+    if (card && shot.isHeld && !card->focus.empty() && !known)
         m_look.focus = scene::Focus{scene::Focus::Source::Sentence, card->focus};
     m_look.hasRows = m_look.show.logs || (card ? card->hasRows : std::nullopt).value_or(!script.drawLogs);
     m_look.logs.mayCount = !card || !shot.isHeld || card->question.isEmpty();
@@ -164,6 +174,20 @@ void FilmScene::readHeadline(std::uint64_t last)
         m_headlineAt = newest->t;
     }
     m_read = std::max(m_read, last);
+}
+
+void FilmScene::readOwnStep(std::uint64_t last)
+{
+    const raft::trace::TraceStore& run = m_history.store();
+    if (!m_indexer)
+        m_indexer.emplace(run.header(), annotatorFor(run.header()));
+    m_indexer->catchUp(run, last);
+    const raft::index::RunIndex& index = m_indexer->index();
+    const std::optional<StepSpan> step = NodeSteps(index, m_options.script.seeAs).newsAt(last);
+    if (!step || std::exchange(m_read, step->last) == step->last)
+        return;
+    m_headline = tellStep(*step, m_history.sibling().stateAfter(step->first - 1), run, index, m_options.script.seeAs).sentence;
+    m_headlineAt = index.events().timeOf(step->first);
 }
 
 // Nodes glide to their sides of a partition and back, as in the window.

@@ -27,7 +27,7 @@ void LogsView::setPlain(bool isPlain)
 
 void LogsView::addFates(logs::Layout& layout) const
 {
-    if (!m_marksFates || m_isWithheld || !m_session.isOpen())
+    if (!m_marksFates || m_isWithheld || !m_session.isOpen() || !m_session.viewpoint().isEmpty())
         return;
     const why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(),
                                  m_session.index());

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/lostwrites.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 
 #include <algorithm>
 #include <cmath>
@@ -150,6 +151,8 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         row.term = node.currentTerm;
         row.up = node.up;
         row.isLeader = node.up && node.role == Role::Leader;
+        row.isHearsay = state.isHearsay(node.id);
+        row.isTakenForLeader = scene::isTakenForLeader(node, state);
         row.top = top;
         row.foldedTo = node.log.baseIndex();
         row.snapshotTo = scene::snapshotEndOf(node);
@@ -185,6 +188,11 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         if (node.incoming && node.incoming->total > 0 && node.incoming->index > node.log.lastIndex()) {
             const double share = static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total);
             row.arriving = ArrivingShape{block(node.log.lastIndex().next(), node.incoming->index), std::clamp(share, 0.0, 1.0), node.incoming->index};
+        }
+        if (row.isHearsay) {
+            row.unknown = cellAt(node.log.lastIndex().next(), row.top, m, scrollX);
+            row.unknown.setLeft(std::max(row.unknown.left(), m.labelWidth));
+            row.unknown.setRight(std::max(row.unknown.left(), viewport.width() - 8));
         }
         row.showsRuns = isLong && !m.notation.namesTerm;
         if (node.log.lastIndex() < layout.first && !row.arriving)

@@ -63,6 +63,9 @@ struct RowShape {
     bool isLeader = false; // also of an old term
     bool up = false;
     bool isInFocus = false;
+    bool isHearsay = false;        // Its cells are what a leader knows of it, …
+    QRectF unknown;                // … and this is the rest of its row.
+    bool isTakenForLeader = false;
     double top = 0;
     std::vector<CellShape> cells;
     bool showsRuns = false;

@@ -119,7 +119,8 @@ void LogsPainter::drawRow(const RowShape& row) const
 {
     m_painter.save();
     m_painter.setClipRect(QRectF(m_measures.labelWidth - 2, 0, m_size.width(), m_size.height()), Qt::IntersectClip);
-    if (!row.up && m_theme.kind() != ThemeKind::HighContrast)
+    drawUnknown(row);
+    if ((!row.up || row.isHearsay) && m_theme.kind() != ThemeKind::HighContrast)
         m_painter.setOpacity(0.5);
     drawSnapshot(row);
     drawArriving(row);
@@ -134,16 +135,31 @@ void LogsPainter::drawRow(const RowShape& row) const
     m_painter.restore();
 
     m_painter.setFont(m_theme.font(FontRole::BodyStrong));
-    m_painter.setPen(m_theme.color(row.up ? ColorRole::Text : ColorRole::TextDisabled));
+    m_painter.setPen(m_theme.color(row.isHearsay ? ColorRole::TextMuted : row.up ? ColorRole::Text : ColorRole::TextDisabled));
     const QRectF label(12, row.top, m_measures.labelWidth - 14, m_measures.rowHeight);
     m_painter.drawText(label, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip, text::of(row.node));
-    if (row.isLeader) {
+    if (row.isLeader || row.isTakenForLeader) {
         const double size = m_theme.size(SizeRole::IconSmall);
         const QPointF base(label.left() + m_painter.fontMetrics().horizontalAdvance(text::of(row.node)) + 5 + size / 2, label.center().y() + size / 3);
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(m_theme.termColor(row.term.value()));
+        const QColor color = m_theme.termColor(row.term.value());
+        m_painter.setPen(row.isLeader ? QPen(Qt::NoPen) : QPen(color, 1));
+        m_painter.setBrush(row.isLeader ? QBrush(color) : QBrush());
         m_painter.drawPolygon(crownOn(base, {0.9 * size, 0.75 * size}));
     }
+}
+
+void LogsPainter::drawUnknown(const RowShape& row) const
+{
+    if (row.unknown.isEmpty())
+        return;
+    const double corner = m_theme.size(SizeRole::RadiusSmall);
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(m_theme.color(ColorRole::Text, 0.07));
+    m_painter.drawRoundedRect(row.unknown, corner, corner);
+    m_painter.setFont(termFont(m_theme, std::min(m_theme.scaled(14), 0.8 * m_measures.cell)));
+    m_painter.setPen(m_theme.color(ColorRole::TextMuted));
+    if (row.endsBefore.isZero())
+        m_painter.drawText(QRectF(row.unknown.topLeft(), QSizeF(std::max(m_measures.cellWidth, m_measures.cell), m_measures.cell)), Qt::AlignCenter, QStringLiteral("?"));
 }
 
 // A snapshot is a block, as in the picture. The entries that the log still keeps lie on it. Its words stay in sight
@@ -168,7 +184,8 @@ void LogsPainter::drawSnapshot(const RowShape& row) const
     const QString long_ = row.snapshotTo > row.foldedTo    ? Tr::tr("compacted up to %1, snapshot up to %2").arg(to, text::of(std::uint64_t{row.snapshotTo.value()}))
                           : row.foldedTo == raft::Index(1) ? Tr::tr("1 in snapshot")
                                                            : Tr::tr("1–%1 in snapshot").arg(to);
-    drawPlate(seen, m_painter.fontMetrics().horizontalAdvance(long_) + 12 < seen.width() ? long_ : Tr::tr("≤ %1").arg(text::of(row.foldedTo)));
+    const bool isOwn = !row.isHearsay; // Otherwise it is the leader that has compacted these entries.
+    drawPlate(seen, isOwn && m_painter.fontMetrics().horizontalAdvance(long_) + 12 < seen.width() ? long_ : Tr::tr("≤ %1").arg(text::of(row.foldedTo)));
 }
 
 // Words on what is filled; none where they have no room.

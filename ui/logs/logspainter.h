@@ -31,6 +31,7 @@ private:
     void drawHeader(const Layout& layout) const;
     void drawGround(const RowShape& row) const;
     void drawRow(const RowShape& row) const;
+    void drawUnknown(const RowShape& row) const;
     void drawSnapshot(const RowShape& row) const;
     void drawArriving(const RowShape& row) const;
     void drawPlate(const QRectF& seen, const QString& words) const;

@@ -52,16 +52,16 @@ void LogsView::makeMinimap()
 
 bool LogsView::hasRoomForMinimap() const
 {
-    const int map = MinimapView::heightFor(m_themes.theme(), m_session.state().nodes.size());
+    const int map = MinimapView::heightFor(m_themes.theme(), m_session.shownState().nodes.size());
     return height() - 2 * frameWidth() >= std::max(2 * map, readableHeight()) + map;
 }
 
 // It stands in place of the scroll bar, where there is something to scroll.
 void LogsView::placeMinimap()
 {
-    const int high = MinimapView::heightFor(m_themes.theme(), m_session.state().nodes.size());
+    const int high = MinimapView::heightFor(m_themes.theme(), m_session.shownState().nodes.size());
     // The viewport's size depends on the strip, so it must not decide whether there is one.
-    const bool isWanted = logs::contentWidth(logs::lastIndexOf(m_session.state()), m_measures) > width() - 2 * frameWidth() && hasRoomForMinimap();
+    const bool isWanted = logs::contentWidth(logs::lastIndexOf(m_session.shownState()), m_measures) > width() - 2 * frameWidth() && hasRoomForMinimap();
     if (isWanted != !m_minimap->isHidden()) {
         m_minimap->setVisible(isWanted);
         setHorizontalScrollBarPolicy(isWanted ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
@@ -80,7 +80,7 @@ void LogsView::showInMinimap()
         return;
     const double left = static_cast<double>(m_measures.skipped) + horizontalScrollBar()->value() / m_measures.pitch();
     const double top = verticalScrollBar()->value() / m_measures.rowHeight;
-    const auto rows = static_cast<double>(m_session.state().nodes.size());
+    const auto rows = static_cast<double>(m_session.shownState().nodes.size());
     m_minimap->show({1 + left, 1 + left + (viewport()->width() - m_measures.labelWidth) / m_measures.pitch(), top,
                      std::min(rows, top + (viewport()->height() - m_measures.headerHeight) / m_measures.rowHeight)});
 }
@@ -110,12 +110,12 @@ void LogsView::endAsking(bool goes)
     const QString words = m_field->text();
     m_field->hide();
     setFocus(Qt::OtherFocusReason);
-    const raft::Index last = logs::lastIndexOf(m_session.state());
+    const raft::Index last = logs::lastIndexOf(m_session.shownState());
     if (!goes || words.isEmpty() || last.isZero())
         return;
     const raft::Index index(std::clamp<std::uint64_t>(words.toULongLong(), 1, last.value()));
-    const std::vector<raft::trace::NodeState>& nodes = m_session.state().nodes;
-    const raft::trace::NodeState* holder = m_session.selectedNode() ? m_session.state().node(*m_session.selectedNode()) : logs::comparedWith(m_session.state());
+    const std::vector<raft::trace::NodeState>& nodes = m_session.shownState().nodes;
+    const raft::trace::NodeState* holder = m_session.selectedNode() ? m_session.shownState().node(*m_session.selectedNode()) : logs::comparedWith(m_session.shownState());
     if (!holder || !holder->log.contains(index)) {
         const auto found = std::find_if(nodes.begin(), nodes.end(), [index](const raft::trace::NodeState& node) { return node.log.contains(index); });
         holder = found == nodes.end() ? nullptr : &*found;

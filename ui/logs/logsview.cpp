@@ -39,7 +39,7 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     takeTheme();
     connect(&m_themes, &ThemeManager::changed, this, &LogsView::takeTheme);
     connect(&m_session, &Session::refreshed, this, [this, shown = std::pair<const TraceStore*, std::uint64_t>()]() mutable {
-        const std::pair now(m_session.trace().get(), m_session.state().n);
+        const std::pair now(m_session.trace().get(), m_session.shownState().n);
         if (std::exchange(shown, now) != now || !m_session.isRunning() || m_showsNews) // time alone changes no log
             refresh();
     });
@@ -49,6 +49,7 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     });
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, &LogsView::refresh);
+    connect(&m_session, &Session::viewpointChanged, this, &LogsView::refresh);
     connect(&m_session, &Session::hoverChanged, this, repaint);
     connect(horizontalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
         m_following = horizontalScrollBar()->sliderPosition() >= horizontalScrollBar()->maximum();
@@ -78,13 +79,13 @@ void LogsView::changeEvent(QEvent* event)
 
 QSize LogsView::sizeHint() const
 {
-    const std::size_t rows = m_session.state().nodes.size();
+    const std::size_t rows = m_session.shownState().nodes.size();
     return {440, rows <= logs::fewRows ? namedHeight() : heightWith(lowRow, rows)};
 }
 
 int LogsView::namedHeight() const
 {
-    const std::size_t rows = m_session.state().nodes.size();
+    const std::size_t rows = m_session.shownState().nodes.size();
     const Theme& theme = m_themes.theme();
     return rows <= logs::fewRows ? static_cast<int>(logs::heightFor(rows, theme, hasFooter()) + theme.size(SizeRole::ScrollBar)) : readableHeight();
 }
@@ -102,11 +103,11 @@ scene::LogsRoom LogsView::room() const
 // An entry that has just been deleted keeps its column.
 logs::Contents LogsView::contents() const
 {
-    logs::Contents contents = logs::contentsOf(m_session.state());
+    logs::Contents contents = logs::contentsOf(m_session.shownState());
     contents.hasFooter = hasFooter();
     if (!m_session.isOpen())
         return contents;
-    for (const auto& [node, overwrite] : m_news.at(*m_session.trace(), m_session.state().n, m_session.playhead(), rateOfScene(m_session)).overwrites)
+    for (const auto& [node, overwrite] : m_news.at(*m_session.trace(), m_session.shownState(), m_session.playhead(), rateOfScene(m_session)).overwrites)
         contents.last = overwrite.entries.empty() ? contents.last : std::max(contents.last, overwrite.entries.back().first);
     return contents;
 }
@@ -114,7 +115,7 @@ logs::Contents LogsView::contents() const
 int LogsView::readableHeight() const
 {
     constexpr double lowestRow = 20;
-    const std::size_t rows = m_session.state().nodes.size();
+    const std::size_t rows = m_session.shownState().nodes.size();
     return std::max(heightWith(lowRow, std::min<std::size_t>(rows, 5)), rows <= logs::fewRows ? heightWith(lowestRow, rows) : 0);
 }
 
@@ -127,7 +128,7 @@ int LogsView::heightWith(double row, std::size_t rows) const
 
 void LogsView::measure()
 {
-    const std::size_t rows = m_session.state().nodes.size();
+    const std::size_t rows = m_session.shownState().nodes.size();
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 // it may come at any time
                                         : horizontalScrollBar()->sizeHint().height();
     m_measures = logs::measuresFor(contents(), m_themes.theme(), QSizeF(width() - 2 * frameWidth(), height() - 2 * frameWidth() - map), m_zoom);
@@ -137,7 +138,7 @@ void LogsView::updateScrollBars()
 {
     measure();
     const QSize room = viewport()->size();
-    const ClusterState& state = m_session.state();
+    const ClusterState& state = m_session.shownState();
     const double width = logs::contentWidth(logs::lastIndexOf(state), m_measures);
     const double height = m_measures.headerHeight + static_cast<double>(state.nodes.size()) * m_measures.rowHeight + m_measures.footer();
     QScrollBar* across = horizontalScrollBar();
@@ -208,11 +209,11 @@ scene::Scene LogsView::sceneNow() const
     viewing.playhead = m_session.playhead();
     viewing.isSlow = rate <= scene::fastestSlowMotion;
     viewing.focus = focusIn(m_session);
-    viewing.news = m_news.at(*m_session.trace(), m_session.state().n, viewing.playhead, rate);
+    viewing.news = m_news.at(*m_session.trace(), m_session.shownState(), viewing.playhead, rate);
     viewing.logs = room();
     viewing.header = &m_session.header();
     viewing.progress = m_session.header().knows(Known::Progress);
-    return scene::sceneOf(m_session.state(), viewing);
+    return scene::sceneOf(m_session.shownState(), viewing);
 }
 
 logs::Layout LogsView::layoutNow() const
@@ -222,12 +223,12 @@ logs::Layout LogsView::layoutNow() const
 
 logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY, const scene::Scene& scene) const
 {
-    logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, scene);
+    logs::Layout layout = logs::layOut(m_session.shownState(), measures, size, scrollX, scrollY, scene);
     addFates(layout);
     for (logs::RowShape& row : layout.rows) {
         if (m_session.header().knows(Known::Disks))
             continue;
-        const raft::trace::NodeState* node = infersCommits(m_session.header()) ? m_session.state().node(row.node) : nullptr;
+        const raft::trace::NodeState* node = infersCommits(m_session.header()) ? m_session.shownState().node(row.node) : nullptr;
         for (logs::CellShape& cell : row.cells) {
             cell.durable = true;
             cell.inferred = node != nullptr && isCommitInferred(*node, cell.index);
@@ -248,7 +249,7 @@ void LogsView::paintEvent(QPaintEvent*)
     logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered()}, &m_sprites)
         .draw(layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value(), scene));
     m_showsNews = !scene.news.isEmpty() || scene.strip;
-    if (logs::lastIndexOf(m_session.state()).isZero())
+    if (logs::lastIndexOf(m_session.shownState()).isZero() && m_session.viewpoint().isEmpty())
         drawEmpty(painter);
     m_focusFrame.paint(painter, viewport()->rect(), theme);
 }
@@ -279,7 +280,7 @@ void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;
     const double pitch = measures.pitch();
-    const double most = std::max(0.0, std::ceil((logs::contentWidth(logs::lastIndexOf(m_session.state()), measures) - room.width()) / pitch));
+    const double most = std::max(0.0, std::ceil((logs::contentWidth(logs::lastIndexOf(m_session.shownState()), measures) - room.width()) / pitch));
     const double column = m_following ? most : std::min(most, std::floor(horizontalScrollBar()->value() / m_measures.pitch()));
     painter.save();
     painter.scale(share, share);
@@ -291,8 +292,11 @@ void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 
 void LogsView::mousePressEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton)
-        m_session.select(layoutNow().subjectAt(event->position(), m_measures));
+    if (event->button() != Qt::LeftButton)
+        return;
+    m_session.select(layoutNow().subjectAt(event->position(), m_measures));
+    if (const auto* node = std::get_if<NodeRef>(&m_session.selected()); node && m_session.hasChosenViewpoint() && event->position().x() < m_measures.labelWidth)
+        m_session.seeAs(node->node);
 }
 
 void LogsView::contextMenuEvent(QContextMenuEvent* event)
@@ -340,7 +344,7 @@ void LogsView::wheelEvent(QWheelEvent* event)
 
 void LogsView::moveSelection(int columns, int rows)
 {
-    const std::vector<NodeState>& nodes = m_session.state().nodes;
+    const std::vector<NodeState>& nodes = m_session.shownState().nodes;
     if (nodes.empty())
         return;
     std::ptrdiff_t row = 0;
@@ -407,16 +411,17 @@ bool LogsView::viewportEvent(QEvent* event)
     }
     const Subject subject = layout.subjectAt(help->pos(), m_measures);
     const auto* ref = std::get_if<EntryRef>(&subject);
-    const NodeState* node = ref ? m_session.state().node(ref->node) : nullptr;
+    const NodeState* node = ref ? m_session.shownState().node(ref->node) : nullptr;
     if (!node || !node->log.contains(ref->index)) {
         QToolTip::hideText();
         return true;
     }
     const raft::Entry& entry = *node->log.at(ref->index);
+    const QString standing = m_session.shownState().isHearsay(node->id) ? QString(scene::aboutKnownLog(*node, m_session.shownState()))
+                                                                        : entryStanding(m_session.header(), *node, ref->index);
     QToolTip::showText(help->globalPos(),
                        tr("%1 · entry %2, term %3\n%4\n%5")
-                           .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry),
-                                entryStanding(m_session.header(), *node, ref->index))
+                           .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry), standing)
                            + fateWords(layout, *ref),
                        this);
     return true;
@@ -428,6 +433,8 @@ QString LogsView::explainMark(const logs::Layout& layout, QPointF point) const
         return explainSnapshot(row->node);
     constexpr double reach = 7;
     for (const logs::RowShape& row : layout.rows) {
+        if (row.unknown.contains(point))
+            return scene::aboutKnownLog(*m_session.shownState().node(row.node), m_session.shownState());
         for (const logs::CellShape& cell : row.overwritten) {
             const bool isReplaced = !row.cells.empty() && cell.index <= row.cells.back().index;
             const QRectF corner(cell.rect.topRight() - QPointF(2 * reach, reach), QSizeF(2 * reach, 2 * reach));
@@ -447,9 +454,11 @@ QString LogsView::explainMark(const logs::Layout& layout, QPointF point) const
 
 QString LogsView::explainSnapshot(const raft::NodeId& id) const
 {
-    const NodeState* node = m_session.state().node(id);
+    const NodeState* node = m_session.shownState().node(id);
     if (!node)
         return {};
+    if (m_session.shownState().isHearsay(id))
+        return scene::aboutKnownLog(*node, m_session.shownState());
     QStringList lines;
     if (node->incoming && node->incoming->total > 0)
         lines << tr("Receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
@@ -468,14 +477,16 @@ QString LogsView::explainSnapshot(const raft::NodeId& id) const
 
 int LogsView::itemCount() const
 {
-    return static_cast<int>(m_session.state().nodes.size());
+    return static_cast<int>(m_session.shownState().nodes.size());
 }
 
 QString LogsView::itemName(int item) const
 {
     if (item < 0 || item >= itemCount())
         return {};
-    const NodeState& node = m_session.state().nodes[static_cast<std::size_t>(item)];
+    const NodeState& node = m_session.shownState().nodes[static_cast<std::size_t>(item)];
+    if (m_session.shownState().isHearsay(node.id))
+        return scene::aboutKnownLog(node, m_session.shownState());
     if (node.log.lastIndex().isZero() && !m_session.header().knows(Known::Logs))
         return tr("Log of %1: unknown").arg(text::of(node.id));
     if (node.log.lastIndex().isZero())
@@ -497,13 +508,13 @@ QRect LogsView::itemRect(int item) const
 
 bool LogsView::isItemSelected(int item) const
 {
-    return item >= 0 && item < itemCount() && m_session.selectedNode() == m_session.state().nodes[static_cast<std::size_t>(item)].id;
+    return item >= 0 && item < itemCount() && m_session.selectedNode() == m_session.shownState().nodes[static_cast<std::size_t>(item)].id;
 }
 
 void LogsView::selectItem(int item)
 {
     if (item >= 0 && item < itemCount())
-        m_session.select(NodeRef{m_session.state().nodes[static_cast<std::size_t>(item)].id});
+        m_session.select(NodeRef{m_session.shownState().nodes[static_cast<std::size_t>(item)].id});
 }
 
 } // namespace ui

@@ -59,7 +59,7 @@ int MinimapView::heightFor(const Theme& theme, std::size_t nodes)
 
 QSize MinimapView::sizeHint() const
 {
-    return {200, heightFor(m_themes.theme(), m_session.state().nodes.size())};
+    return {200, heightFor(m_themes.theme(), m_session.shownState().nodes.size())};
 }
 
 double MinimapView::laneHeight() const
@@ -69,7 +69,7 @@ double MinimapView::laneHeight() const
 
 void MinimapView::show(const Seen& seen)
 {
-    m_map.update(m_session.state(), std::max(1, width()));
+    m_map.update(m_session.shownState(), std::max(1, width()));
     m_seen = seen;
     update();
 }
@@ -126,7 +126,7 @@ void MinimapView::drawBookmarks(QPainter& painter)
     const double wide = theme.scaled(6), high = theme.scaled(6);
     for (const Bookmark& bookmark : m_session.bookmarks().list()) {
         const Index index = m_session.index().timeline().highestCommitAt(bookmark.at);
-        if (index.isZero() || index > logs::lastIndexOf(m_session.state()))
+        if (index.isZero() || !m_session.viewpoint().isEmpty() || index > logs::lastIndexOf(m_session.shownState()))
             continue;
         const double x = std::floor(m_map.xOf(index.next())) + 0.5;
         painter.setPen(QPen(theme.color(ColorRole::Accent), 1));

@@ -12,7 +12,7 @@ raftarium_library(ui_session
     sessioncommands.cpp
     sessionfocus.cpp
     sessionsteps.cpp
-    sessiontravel.cpp
+    sessiontravel.cpp sessionviewpoint.cpp
     stepper.cpp
     timemarks.cpp
     timemarks.h

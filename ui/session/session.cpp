@@ -76,6 +76,7 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
         m_following = false;
     }
     m_lastClock = m_clock.now;
+    keepViewpointFor(header());
     Q_EMIT opened();
     if (m_cluster)
         moveNearer(std::min(from, m_clock.now));
@@ -96,6 +97,7 @@ void Session::close()
     endLingering();
     endStepping();
     m_beforeStep.reset();
+    m_known.reset();
     m_usualRate.reset();
     m_replay.reset();
     if (m_cluster)

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/cluster.h"
 #include "raftcore/trace/history.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/why/selection.h"
 #include "ui/session/bookmarks.h"
 #include "ui/session/judgement.h"
@@ -84,6 +85,7 @@ public:
     // not ask. It outlasts open() and close().
     using Stops = std::function<std::uint64_t(std::uint64_t from, std::uint64_t to)>;
     void setStops(Stops stops) { m_stops = std::move(stops); }
+    bool hasStops() const { return m_stops != nullptr; }
     bool stopsOnWayTo(std::uint64_t n); // If there is a stop up to that event, the playhead goes there.
     // The cluster is then a little ahead of the playhead. Only a command of the clock moves the playhead on.
     bool isHeldAtStop() const { return m_holds && m_isAtStop; }
@@ -92,6 +94,13 @@ public:
 
     // What every view draws: the state after the last event at or before the playhead. Never null once open.
     const raft::trace::ClusterState& state() const;
+    // See as (sessionviewpoint.cpp). The picture, the logs and the sentence draw shownState() instead.
+    const raft::trace::ClusterState& shownState() const; // what the viewpoint's node knows, or else state()
+    raft::NodeId viewpoint() const;                       // empty while the truth is shown
+    bool hasChosenViewpoint() const;                      // also while the user peeks at the truth
+    void seeAs(const raft::NodeId& node);                 // empty for the truth; it outlasts a fork
+    void setAskedViewpoint(std::optional<scene::Viewpoint> asked); // It overrides the user's, until the next seeAs().
+    void setPeeking(bool peeks);
     raft::trace::History siblingHistory() const; // for a view that needs the state at another event; only while open
     // What was found out about the whole run, beside what its events tell; whoever opens a recording judges it.
     const Judgement& judgement() const { return m_judgement; }
@@ -177,6 +186,7 @@ Q_SIGNALS:
     void submitted(const std::vector<raft::cluster::Command>& commands); // to the cluster
     void selectionChanged();
     void hoverChanged();
+    void viewpointChanged();
     void commandsWhileRewound(const std::vector<raft::cluster::Command>& commands);
     void commandRefused(const QString& reason);
     void stepGivenUp(const QString& answer); // why the event that a step was to reach does not come
@@ -190,6 +200,15 @@ private:
         double rate = 1;
     };
 
+    struct Known { // shownState(), and what it was made for
+        scene::Viewpoint viewpoint;
+        raft::Duration stay{};
+        raft::trace::ClusterState state;
+    };
+
+    scene::Viewpoint chosenViewpoint() const;
+    void keepViewpointFor(const raft::trace::Header& next);
+    raft::NodeId steppingNode() const; // whose steps alone count; empty for all
     void onGrown();
     void onClockChanged();
     void onFrame();
@@ -266,6 +285,11 @@ private:
     bool m_pinnedToEvent = false; // seekEvent: the state is after that event, not after all of its instant
     Subject m_selected;
     Subject m_hovered;
+    raft::NodeId m_seenAs;
+    std::string m_seenIn; // the id of that node's cluster
+    std::optional<scene::Viewpoint> m_askedViewpoint;
+    bool m_peeks = false;
+    mutable std::optional<Known> m_known;
 };
 
 } // namespace ui

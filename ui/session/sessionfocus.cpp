@@ -14,7 +14,7 @@ using scene::Focus;
 std::optional<Focus> focusOnEventOf(const Session& session, std::uint64_t n, Focus::Source source)
 {
     raft::trace::Event event;
-    return session.trace()->read(n, event) ? scene::focusOnEvent(event, session.state(), source)
+    return session.trace()->read(n, event) ? scene::focusOnEvent(event, session.shownState(), source)
                                            : std::nullopt;
 }
 
@@ -27,7 +27,7 @@ std::optional<Focus> focusIn(const Session& session)
     for (const Subject* subject : {&session.hovered(), &session.selected()}) {
         const auto* event = std::get_if<EventRef>(subject);
         if (auto focus = event != nullptr ? focusOnEventOf(session, event->n, Focus::Source::User)
-                                          : scene::focusOnSubject(*subject, session.state()))
+                                          : scene::focusOnSubject(*subject, session.shownState()))
             return focus;
     }
     const std::optional<StepSpan> step = session.toldStep();

@@ -181,7 +181,7 @@ void Session::stepBackTo(Waypoint kind)
     if (m_stepper && m_stepper->isBusy())
         return m_stepper->afterwards([this, kind] { stepBackTo(kind); }, std::nullopt);
     const std::optional<StepSpan> now = RunSteps(index()).at(state().n);
-    const auto previous = now ? previousWaypoint(index(), kind, now->first) : std::nullopt;
+    const auto previous = now ? previousWaypoint(index(), kind, now->first, steppingNode()) : std::nullopt;
     const bool beganBefore =
         kind == Waypoint::Event && now && m_steppedFrom && m_steppedFrom->first < now->first;
     if (!previous && !beganBefore) {
@@ -197,7 +197,7 @@ bool Session::showNext(Waypoint kind, std::uint64_t after)
 {
     m_history->finishUnlessFromFile();
     m_history->indexUpTo(m_trace->size());
-    const auto next = nextWaypoint(index(), kind, after);
+    const auto next = nextWaypoint(index(), kind, after, steppingNode());
     if (next && !stopsOnWayTo(*next))
         showStep(RunSteps(index()).at(*next), kind);
     return next.has_value();
@@ -255,14 +255,15 @@ std::optional<StepSpan> Session::toldStep() const
 {
     if (!m_way && !m_isStepping)
         return std::nullopt;
-    return RunSteps(index()).at(m_way ? m_way->told : state().n);
+    const std::uint64_t n = m_way ? m_way->told : state().n;
+    return viewpoint().isEmpty() ? RunSteps(index()).at(n) : NodeSteps(index(), viewpoint()).at(n);
 }
 
 StepStory Session::tell(const StepSpan& step) const
 {
     if (!m_beforeStep)
         m_beforeStep = std::make_unique<raft::trace::History>(siblingHistory());
-    return tellStep(step, m_beforeStep->stateAfter(step.first - 1), *m_trace, index());
+    return tellStep(step, m_beforeStep->stateAfter(step.first - 1), *m_trace, index(), viewpoint());
 }
 
 // ------------------------------------------------------------ ways

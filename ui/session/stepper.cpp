@@ -193,11 +193,13 @@ void Stepper::run(Step step, bool isCertain)
             if (step.until == Step::Until::Input && m_hooks.showStepAfter(first - 1))
                 return finish(step, {});
             if (step.until == Step::Until::Input && !m_hitBreakpoint) {
-                return m_cluster.trace()->size() >= first
-                    ? run(step, true)
-                    : finish(step,
-                             tr("Nothing happens in the next %1 unless you give a command.")
-                                 .arg(QString(text::duration(step.within))));
+                const bool hasMoved = m_cluster.trace()->size() >= first;
+                if (hasMoved && passed < step.within) // From a node's viewpoint, the others' steps pass by.
+                    return run({step.until, step.within - passed, step.countsActs}, true);
+                const QString words = step.within == longestStepWait && !hasMoved
+                    ? tr("Nothing happens in the next %1 unless you give a command.")
+                    : tr("The cluster ran for %1 without such an event. Step again to go on.");
+                return finish(step, words.arg(QString(text::duration(longestStepWait))));
             }
             m_hooks.showPresent();
             finish(step,

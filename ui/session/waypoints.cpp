@@ -2,6 +2,7 @@
 #include "ui/session/waypoints.h"
 
 #include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/steps.h"
 
 namespace ui {
 
@@ -10,8 +11,10 @@ using raft::index::Milestone;
 
 namespace {
 
-raft::index::EventSet waypointsOf(const raft::index::RunIndex& run, Waypoint kind)
+raft::index::EventSet waypointsOf(const raft::index::RunIndex& run, Waypoint kind, const raft::NodeId& node)
 {
+    if (kind == Waypoint::Event && !node.isEmpty())
+        return NodeSteps(run, node).events();
     const auto matches = [kind](const raft::index::EventClass& event) {
         switch (kind) {
         case Waypoint::Event:
@@ -38,16 +41,17 @@ raft::index::EventSet waypointsOf(const raft::index::RunIndex& run, Waypoint kin
 
 } // namespace
 
-std::optional<std::uint64_t> nextWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n)
+std::optional<std::uint64_t> nextWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n,
+                                          const raft::NodeId& node)
 {
-    const std::uint64_t found = waypointsOf(run, kind).after(n);
+    const std::uint64_t found = waypointsOf(run, kind, node).after(n);
     return found == 0 ? std::nullopt : std::optional(found);
 }
 
 std::optional<std::uint64_t> previousWaypoint(const raft::index::RunIndex& run, Waypoint kind,
-                                              std::uint64_t n)
+                                              std::uint64_t n, const raft::NodeId& node)
 {
-    const std::uint64_t found = waypointsOf(run, kind).before(n);
+    const std::uint64_t found = waypointsOf(run, kind, node).before(n);
     return found == 0 ? std::nullopt : std::optional(found);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/consensus/types.h"
+
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -19,7 +21,8 @@ inline constexpr std::array allWaypoints{Waypoint::Event,  Waypoint::Message, Wa
                                          Waypoint::Leader, Waypoint::Commit,  Waypoint::Fault, Waypoint::Violation};
 
 // The number of the nearest such event after, or before, event n.
-std::optional<std::uint64_t> nextWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n);
-std::optional<std::uint64_t> previousWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n);
+// With a node, single steps are only that node's.
+std::optional<std::uint64_t> nextWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n, const raft::NodeId& node = {});
+std::optional<std::uint64_t> previousWaypoint(const raft::index::RunIndex& run, Waypoint kind, std::uint64_t n, const raft::NodeId& node = {});
 
 } // namespace ui

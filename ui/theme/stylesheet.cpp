@@ -182,6 +182,7 @@ QLabel[kind="section"] { color: @textMuted; font-size: $11px; font-weight: 600; 
 QLabel[kind="title"] { font-size: $20px; font-weight: 600; }
 QLabel[kind="heading"] { font-size: $15px; font-weight: 600; }
 QLabel[kind="value"] { font-size: $16px; font-weight: 700; }
+QLabel[kind="cover"] { color: @textMuted; background: @surface; }
 QLabel[kind="muted"] { color: @textMuted; }
 QLabel[kind="faint"] { color: @textFaint; font-size: $12px; }
 QLabel[kind="caption"] { color: @textFaint; font-size: $11px; }

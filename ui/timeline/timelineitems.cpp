@@ -44,7 +44,7 @@ QString TimelineView::itemName(int item) const
 {
     if (item > 0) {
         const NodeLife& life = m_model.nodes()[static_cast<std::size_t>(item - 1)];
-        return life.spans.empty() ? text::of(life.id) : describeNode(life, m_session.playhead());
+        return life.spans.empty() || !m_session.viewpoint().isEmpty() ? text::of(life.id) : describeNode(life, m_session.playhead());
     }
     const QString at = text::clock(m_session.playhead());
     if (m_session.hasCluster() && m_session.isFollowing())

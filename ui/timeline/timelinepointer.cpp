@@ -359,7 +359,7 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event)
 
 QString TimelineView::explain(QPointF point) const
 {
-    if (!m_session.isOpen() || !isOverTime(point))
+    if (!m_session.isOpen() || !isOverTime(point) || !m_session.viewpoint().isEmpty())
         return {};
     if (const Bookmark* bookmark = bookmarkAt(point))
         return tr("Bookmark: %1\n%2", "name, instant").arg(bookmark->name, text::clock(bookmark->at));

@@ -34,6 +34,7 @@ TimelineView::TimelineView(Session& session, ThemeManager& themes, QWidget* pare
     connect(&m_session, &Session::opened, this, &TimelineView::open);
     connect(&m_session, &Session::refreshed, this, &TimelineView::refresh);
     connect(&m_session, &Session::transportChanged, this, &TimelineView::refresh);
+    connect(&m_session, &Session::viewpointChanged, this, &TimelineView::redraw);
     connect(&m_session, &Session::frameChanged, this, &TimelineView::movePlayhead);
     connect(&m_session.bookmarks(), &Bookmarks::changed, viewport(), qOverload<>(&QWidget::update));
     connect(&m_session.timeMarks(), &TimeMarks::changed, this, [this, known = std::optional<TimeMarks::Stretch>()]() mutable {
@@ -229,7 +230,13 @@ QRectF TimelineView::timeArea() const
 
 Layout TimelineView::layoutNow() const
 {
-    return layOut(m_model, m_measures, viewport()->size(), m_range, m_edge, verticalScrollBar()->value());
+    Layout layout = layOut(m_model, m_measures, viewport()->size(), m_range, m_edge, verticalScrollBar()->value());
+    if (m_session.viewpoint().isEmpty())
+        return layout;
+    Layout bare; // The rest knows more than a node, and it knows the future.
+    bare.frame = layout.frame;
+    bare.ticks = std::move(layout.ticks);
+    return bare;
 }
 
 void TimelineView::updateScrollBar()
@@ -285,6 +292,11 @@ void TimelineView::drawOn(QPainter& painter) const
 {
     const Layout layout = layoutNow();
     TimelinePainter(painter, m_themes.theme(), m_model, layout).draw(QRectF(viewport()->rect()), m_session.selectedNode());
+    if (!m_session.viewpoint().isEmpty()) {
+        painter.setFont(m_themes.theme().font(FontRole::Small));
+        painter.setPen(m_themes.theme().color(ColorRole::TextMuted));
+        painter.drawText(QRectF(layout.frame.faults.topLeft(), layout.frame.commits.bottomRight()), Qt::AlignCenter, scene::aboutCover(m_session.viewpoint()));
+    }
     if (const Frame& frame = layout.frame; m_unreadTo > m_edge && m_edge < m_range.to)
         paintUnread(painter, QRectF(QPointF(std::max(frame.left, xOf(m_edge, m_range, frame)), frame.faults.top()), frame.commits.bottomRight()), m_themes.theme());
 }
@@ -313,7 +325,8 @@ void TimelineView::paintEvent(QPaintEvent* event)
     painter.setRenderHint(QPainter::Antialiasing);
     if (m_session.isOpen()) {
         drawTimeMarks(painter);
-        drawParting(painter);
+        if (m_session.viewpoint().isEmpty())
+            drawParting(painter);
         drawBookmarks(painter);
         drawPlayhead(painter);
     }

@@ -24,6 +24,7 @@ WhyLink::WhyLink(Session& session, QWidget* picture) : QPushButton(picture), m_s
     });
     connect(&m_session, &Session::refreshed, this, &WhyLink::refresh);
     connect(&m_session, &Session::selectionChanged, this, &WhyLink::refresh);
+    connect(&m_session, &Session::viewpointChanged, this, &WhyLink::refresh);
     connect(&m_session, &Session::opened, this, &WhyLink::refresh);
 }
 
@@ -35,7 +36,7 @@ void WhyLink::setSuppressed(bool isSuppressed)
 
 void WhyLink::refresh()
 {
-    m_question = m_session.isOpen() && !m_isSuppressed && !m_session.header().isOfLog() ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
+    m_question = m_session.isOpen() && !m_isSuppressed && !m_session.hasChosenViewpoint() && !m_session.header().isOfLog() ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
     // Some questions are answered only for our own nodes, and the link must name the one that it opens.
     if (m_question && !m_session.header().knows(raft::trace::Known::Rules)) {
         const std::vector<why::Question> offered = why::questionsFor(m_question->about, {m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index()});

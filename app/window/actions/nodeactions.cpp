@@ -58,10 +58,19 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
         .unlessFor([&session](const QVariant& target) { return obstacleAtNode(session, target, Verb::Needs::Up); })
         .doesTo([&session](const QVariant& target) { session.submitAll({command::KillNode{nodeOf(target)}, command::StartNode{nodeOf(target)}}); });
     declareNodeFaultActions(registry, session, deeds);
+    menu.action("node.seeAs", "eye")
+        .words(QT_TRANSLATE_NOOP("app::actions", "See as this node"), QT_TRANSLATE_NOOP("app::actions", "Shows only what the node knows. Click another node to change sides, and press Esc to return."))
+        .titleFor(QT_TRANSLATE_NOOP("app::actions", "See as %1"))
+        .keys({QKeySequence(Qt::Key_F2)})
+        .separated()
+        .unless([&session]() -> std::optional<QString> {
+            const QString obstacle = ui::scene::obstacleToViewpoints(session.header());
+            return obstacle.isEmpty() ? std::nullopt : std::optional(obstacle);
+        })
+        .doesTo([&session](const QVariant& target) { session.seeAs(nodeOf(target)); });
     menu.action("node.inspect", "zoom-in")
         .words(QT_TRANSLATE_NOOP("app::actions", "Inspect"), QT_TRANSLATE_NOOP("app::actions", "Shows the node's full state in the Inspector."))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "Inspect %1"))
-        .separated()
         .doesTo([run = deeds.inspect](const QVariant& target) { run(nodeOf(target)); });
     menu.action("node.why", "help") // of a recording, too
         .words(QT_TRANSLATE_NOOP("app::actions", "Explain this node"), QT_TRANSLATE_NOOP("app::actions", "Explains the node's current state in the Why panel."))

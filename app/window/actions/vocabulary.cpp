@@ -108,6 +108,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"read.local", "follower|dirty|serializable read"},
     {"node.heal", "heal node"},
     {"node.inspect", "node details|state|info|status, votedfor|nextindex|matchindex"},
+    {"node.seeAs", "see|view|look as, viewpoint|perspective, node knows|sees"},
     {"node.select", "node"},
     {"node.why", "why|explain node"},
     {"node.makeVoter", "promote, promote learner, add voter"},

@@ -38,7 +38,7 @@ RunStatus::RunStatus(const ui::Session& session, ui::ThemeManager& themes, QWidg
         row->addWidget(figure->box);
     }
     connect(m_commit, &CommitButton::clicked, this, [this] { Q_EMIT whyWanted(Topic::Committing); });
-    for (const auto signal : {&ui::Session::opened, &ui::Session::refreshed, &ui::Session::transportChanged})
+    for (const auto signal : {&ui::Session::opened, &ui::Session::refreshed, &ui::Session::transportChanged, &ui::Session::viewpointChanged})
         connect(&session, signal, this, &RunStatus::refresh);
     connect(&themes, &ui::ThemeManager::changed, this, &RunStatus::applyTheme);
     applyTheme();
@@ -93,7 +93,7 @@ void RunStatus::refresh()
 {
     if (window()->isVisible() && !isVisible())
         return;
-    const raft::trace::ClusterState& state = m_session.state();
+    const raft::trace::ClusterState& state = m_session.shownState();
     const ui::Theme& theme = m_themes.theme();
     const bool isForeign =
         !m_session.header().knows(raft::trace::Known::Disks); // Then 0 may only mean that it is not known.
@@ -102,7 +102,8 @@ void RunStatus::refresh()
     };
     setFigure(m_term, tr("TERM"), orUnknown(state.highestTerm), theme.color(ColorRole::Text));
     setFigure(m_committed, tr("COMMITTED"), orUnknown(state.highestCommit), theme.color(ColorRole::Text));
-    const ShownVerdict verdict = verdictOf(m_session);
+    const ShownVerdict verdict = state.viewpoint.isEmpty() ? verdictOf(m_session)
+        : ShownVerdict{.text = QStringLiteral("–"), .hint = ui::scene::aboutCover(state.viewpoint)};
     setFigure(m_safety, tr("SAFETY"), verdict.text, theme.color(verdict.color));
     // Every verdict has the same room, so that none moves the toolbar. A long one gets a smaller type.
     const QFontMetrics large(theme.font(ui::FontRole::Value));
@@ -118,8 +119,8 @@ void RunStatus::refresh()
 
 void RunStatus::refreshCommit()
 {
-    const raft::trace::ClusterState& state = m_session.state();
-    const ui::why::CommitStatus status = m_session.isOpen() && !m_withholdsCommit
+    const raft::trace::ClusterState& state = m_session.shownState();
+    const ui::why::CommitStatus status = m_session.isOpen() && !m_withholdsCommit && state.viewpoint.isEmpty()
         ? ui::why::commitStatusOf(state, m_session.header(), &m_session.index().timeline())
         : ui::why::CommitStatus{.headline = "–", .reason = {}};
     m_commit->setStatus(status);
@@ -143,7 +144,7 @@ void RunStatus::showEvent(QShowEvent* event)
 void RunStatus::mouseReleaseEvent(QMouseEvent* event)
 {
     if (event->button() == Qt::LeftButton && m_safety.box->geometry().contains(event->position().toPoint())
-        && !m_session.state().violations.empty())
+        && !m_session.shownState().violations.empty())
         Q_EMIT whyWanted(Topic::Violation);
 }
 

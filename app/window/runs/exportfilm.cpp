@@ -55,7 +55,8 @@ void Exporter::exportFilm()
     if (!mayBegin())
         return;
     QSettings settings;
-    const Footage footage = m_lessons ? m_lessons->footage() : Footage{m_session.trace(), m_session.liveEdge()};
+    Footage footage = m_lessons ? m_lessons->footage() : Footage{m_session.trace(), m_session.liveEdge()};
+    footage.script.seeAs = m_session.viewpoint();
     ui::exports::FilmDialog dialog(footage.end, m_session.playhead(), m_session.rate(), ui::exports::FfmpegSink::findProgram(), m_themes, m_window);
     dialog.setScript(footage.script);
     dialog.chooseFormat(static_cast<FilmOptions::Format>(std::clamp(settings.value(settingFilm).toInt(), 0, 2)));

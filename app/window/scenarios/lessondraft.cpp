@@ -112,6 +112,7 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
         note.step.why = moment.why;
         note.step.show = moment.show;
         note.step.highlight = moment.highlight;
+        note.step.seeAs = moment.seeAs;
         if (const auto* question =
                 raft::scenario::questionOf(lesson.steps[moment.step], raft::scenario::standard))
             note.step.ask = *question;

@@ -45,6 +45,7 @@ void addCaptions(Footage& footage, const raft::scenario::ScenarioPlayer& player,
         const ui::scenarios::Caption& caption = story.captions[i];
         spotlight = i < moments.size() ? Spotlight::of(moments[i]) : Spotlight{spotlight.parts};
         ui::exports::FilmCard card{caption.n, caption.at, caption.text, caption.why};
+        card.seeAs = i < moments.size() ? moments[i].seeAs : raft::NodeId();
         const auto add = [&](const QString& question, bool isAsking) {
             card.question = question;
             spotlight.isAsking = isAsking;

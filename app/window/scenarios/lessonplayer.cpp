@@ -37,6 +37,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(m_panel, &StoryPanel::taskWanted, this, &LessonPlayer::turn);
     connect(&context.session, &ui::Session::refreshed, this, &LessonPlayer::showStep);
     connect(&context.session, &ui::Session::transportChanged, this, &LessonPlayer::showStep);
+    connect(&context.session, &ui::Session::viewpointChanged, this, &LessonPlayer::showStep);
     connect(m_panel, &StoryPanel::takeOverWanted, this, [this] { setLead(Lead::Student); });
     connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] {
         resume(0);
@@ -54,6 +55,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(&m_teller, &StoryTeller::moved, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::begun, this, [this] {
+        m_context.session.seeAs(m_seenAs = {});
         m_panel->setStory(m_teller.story());
         setLead(m_context.comparison.isOn() ? Lead::Student : Lead::Lesson);
         showSpotlight();
@@ -171,6 +173,20 @@ void LessonPlayer::showSpotlight()
                                                                         : Spotlight::Place::AtCaption;
     spotlight.isAsking = m_panel->withholdsAnswer();
     spotlight.showIn(m_context);
+    showViewpoint();
+}
+
+// The way to a caption already has its viewpoint. The student may choose another until the lesson does.
+void LessonPlayer::showViewpoint()
+{
+    const StoryTeller::Position position = m_teller.position();
+    if (m_teller.isOn() && position.place != StoryPanel::Place::Story)
+        return;
+    const int ahead = position.caption + (position.hasLeftCaption ? 1 : 0);
+    const bool isTold = m_teller.isOn() && ahead >= 0 && ahead < m_teller.story().words;
+    const raft::NodeId wanted = isTold ? m_teller.player()->moments()[static_cast<std::size_t>(ahead)].seeAs : raft::NodeId();
+    if (std::exchange(m_seenAs, wanted) != wanted)
+        m_context.session.seeAs(wanted);
 }
 
 // The lesson's own run is filmed whole, however far it has been played. A learner's run has the captions up to its fork.
@@ -262,7 +278,7 @@ void LessonPlayer::showStep()
         return m_panel->setStep({}, {}, false);
     const ui::StepStory story = session.tell(*step);
     const raft::Time time = session.index().events().timeOf(step->last);
-    const bool hasPassed = ui::RunSteps(session.index()).at(session.state().n) != step;
+    const bool hasPassed = session.viewpoint().isEmpty() && ui::RunSteps(session.index()).at(session.state().n) != step;
     m_panel->setStep(ui::text::clock(time) + " · " + story.sentence, story.reasons,
                      moment() == nullptr || moment()->n != session.state().n,
                      hasPassed ? std::optional(time) : std::nullopt);

@@ -54,6 +54,7 @@ private:
     void setLead(Lead lead);
     void showPosition();
     void showSpotlight();
+    void showViewpoint();
     void showStep();
     void turn();
     void followBranches();
@@ -65,6 +66,7 @@ private:
     ui::scenarios::StoryPanel* m_panel;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
+    raft::NodeId m_seenAs; // the viewpoint that the lesson has chosen last
     Lead m_lead = Lead::Lesson;
 };
 

@@ -148,6 +148,7 @@ void QuizPlayer::pose()
     m_panel->setStory(story());
     m_panel->setPosition({.caption = 0});
     m_panel->setNeighbors(false, tr("Continue"));
+    m_context.session.setAskedViewpoint(ui::scene::Viewpoint{m_question->node, m_question->packet});
     m_context.session.select(ui::PacketRef{m_question->packet});
     m_context.panels.dock("task")->raise();
     Q_EMIT changed();
@@ -157,6 +158,7 @@ void QuizPlayer::takeStep()
 {
     m_isAnswered = true;
     m_panel->retell(story());
+    m_context.session.setAskedViewpoint(ui::scene::Viewpoint());
     m_context.session.stepForwardTo(ui::Waypoint::Event);
     Q_EMIT changed();
 }
@@ -177,6 +179,7 @@ void QuizPlayer::dismiss()
     const auto question = std::exchange(m_question, std::nullopt);
     if (!question)
         return;
+    m_context.session.setAskedViewpoint({});
     if (m_context.session.selected() == ui::Subject(ui::PacketRef{question->packet}))
         m_context.session.select({});
     showWaiting();

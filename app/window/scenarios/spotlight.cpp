@@ -37,8 +37,13 @@ void keepParts(Picture& picture, const QStringList& parts)
         node.timerRest.reset();
         if (hides("terms"))
             node.term = raft::Term(1); // The color would show it too.
-        if (hides("roles"))
+        if (hides("roles")) {
             node.role = raft::Role::Follower;
+            node.isTakenForLeader = false;
+            node.words.remark = {};
+        }
+        if (node.id == picture.viewpoint) // Its lines are in the paper's terms.
+            node.words.ballot = {};
         if (hides("timers"))
             node.timerLeft.reset();
         if (hides("votes")) {
@@ -60,10 +65,8 @@ void keepParts(Picture& picture, const QStringList& parts)
 void hideMajorities(Picture& picture)
 {
     for (NodeShape& node : picture.nodes) {
-        if (std::exchange(node.lacksMajority, false) && !node.paused) {
-            node.words.status = node.words.role;
-            node.words.isTroubled = false;
-        }
+        if (std::exchange(node.lacksMajority, false))
+            node.words.remark = {};
     }
     for (ui::picture::FrameShape& frame : picture.frames) {
         if (frame.label.tone != ui::scene::DataCenterLabel::Tone::Lost)
@@ -163,7 +166,7 @@ void Spotlight::showIn(const WindowContext& context) const
         return context.picture.setRetouch({}, {});
     context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
                                [*this, &context](QPainter& painter, const Picture& picture) {
-                                   draw(painter, picture, context.session.state(), context.themes.theme());
+                                   draw(painter, picture, context.session.shownState(), context.themes.theme());
                                });
 }
 

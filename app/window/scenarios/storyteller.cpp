@@ -272,7 +272,9 @@ void StoryTeller::arrive()
     if (!m_playsWay)
         return goTo(m_wanted);
     m_reached = std::exchange(m_wanted, -1) - 1;
-    m_session.playWay({caption.n, caption.at}, !m_story.isGuided); // A beginner has not met the steps' words yet.
+    // A beginner has not met the steps' words yet, and a node does not see where the way would rest for the others.
+    const bool isAsNode = m_reached + 1 < m_story.words && !m_player->moments()[static_cast<std::size_t>(m_reached + 1)].seeAs.isEmpty();
+    m_session.playWay({caption.n, caption.at}, !m_story.isGuided && !isAsNode);
 }
 
 void StoryTeller::previous()

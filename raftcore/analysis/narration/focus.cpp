@@ -24,6 +24,8 @@ bool Focus::covers(const raft::NodeId& one, const raft::NodeId& other) const
 
 Focus usualFocus(const ClusterState& state)
 {
+    if (!state.viewpoint.isEmpty())
+        return {Focus::Source::User, {state.viewpoint}};
     const NodeState* candidate = nullptr;
     for (const NodeState& node : state.nodes) {
         if (isCampaigning(node) && (candidate == nullptr || node.roleSince > candidate->roleSince))
@@ -52,6 +54,8 @@ std::optional<Focus> focusOnPacket(raft::PacketId packet, const ClusterState& st
 std::optional<Focus> focusOnEvent(const raft::trace::Event& event, const ClusterState& state,
                                   Focus::Source source)
 {
+    if (state.isHearsay(event.node)) // That one of its own packets has arrived is not known to a node.
+        return std::nullopt;
     std::optional<Focus> focus;
     if (const auto* sent = std::get_if<raft::trace::PacketSent>(&event.body))
         focus = focusOnPacket(sent->id, state, source);
@@ -59,7 +63,7 @@ std::optional<Focus> focusOnEvent(const raft::trace::Event& event, const Cluster
         focus = focusOnPacket(delivered->id, state, source);
     else if (const auto* lost = std::get_if<raft::trace::PacketLost>(&event.body))
         focus = focusOnPacket(lost->id, state, source);
-    if (!focus && state.node(event.node) != nullptr)
+    if (!focus && state.node(event.node) != nullptr && state.viewpoint.isEmpty())
         focus = Focus{source, {event.node}};
     return focus;
 }

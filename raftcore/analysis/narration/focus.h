@@ -22,7 +22,8 @@ struct Focus {
     friend bool operator==(const Focus&, const Focus&) = default;
 };
 
-// What the sentences tell unless they point out something else: the newest candidate, and the leader.
+// What the sentences tell unless they point out something else: the newest candidate, and the leader. From a
+// node's viewpoint it is that node.
 Focus usualFocus(const raft::trace::ClusterState& state);
 // The packet, its link and its receiver. Nothing if the state no longer knows the packet.
 std::optional<Focus> focusOnPacket(raft::PacketId packet, const raft::trace::ClusterState& state,

@@ -62,16 +62,18 @@ Overwrite removedBy(const raft::trace::TraceStore& trace, const Event& truncatio
 
 } // namespace
 
-LogNews NewsReader::at(const raft::trace::TraceStore& trace, std::uint64_t n, raft::Time playhead,
-                       double rate)
+LogNews NewsReader::at(const raft::trace::TraceStore& trace, const raft::trace::ClusterState& state,
+                       raft::Time playhead, double rate)
 {
     if (rate > 1)
         return {};
+    const std::uint64_t n = state.n;
     // An overwrite is rare, so it stays for two seconds of the viewer's time even at a higher speed.
     const raft::Duration stay =
         std::max(overwriteStays, raft::Duration(static_cast<std::int64_t>(2e6 * rate)));
-    const std::uint64_t first =
-        std::max(trace.firstAtOrAfter(playhead - stay), n > maxNewsEvents ? n - maxNewsEvents : 1);
+    // What a node knows must not depend on how busy the others are.
+    const bool isBounded = state.viewpoint.isEmpty() && n > maxNewsEvents;
+    const std::uint64_t first = std::max(trace.firstAtOrAfter(playhead - stay), isBounded ? n - maxNewsEvents : 1);
     if (first < m_first || first > m_last + 1 || n < m_last) {
         *this = {};
         m_first = first;
@@ -91,7 +93,7 @@ LogNews NewsReader::at(const raft::trace::TraceStore& trace, std::uint64_t n, ra
         for (const auto& [node, dated] : all) {
             const double age =
                 static_cast<double>((playhead - dated.time).count()) / static_cast<double>(span.count());
-            if (dated.event >= first && age < 1)
+            if (dated.event >= first && age < 1 && !state.isHearsay(node))
                 fresh.emplace(node, dated.news).first->second.strength =
                     std::min(1.0, (1 - age) / fadingShare);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/store.h"
 
 #include <map>
@@ -36,9 +37,10 @@ struct LogNews {
 // Reads one trace. While the playhead moves forward, it reads each event only once.
 class NewsReader {
 public:
-    // The news after event `n`. `rate` is the speed at which the run is played, or 0 for a still. Commits are marked
-    // only in slow motion, and nothing is marked in fast motion.
-    LogNews at(const raft::trace::TraceStore& trace, std::uint64_t n, raft::Time playhead, double rate);
+    // The news of that state. `rate` is the speed at which the run is played, or 0 for a still. Commits are marked
+    // only in slow motion, and nothing is marked in fast motion. A node's viewpoint has only that node's news.
+    LogNews at(const raft::trace::TraceStore& trace, const raft::trace::ClusterState& state, raft::Time playhead,
+               double rate);
 
 private:
     template <class News>

@@ -6,7 +6,6 @@
 #include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/violationtext.h"
-#include "raftcore/consensus/quorumrule.h"
 #include "raftcore/trace/filler.h"
 #include "raftcore/trace/observe/messages.h"
 
@@ -21,8 +20,6 @@ using raft::Role;
 using raft::trace::ClientRequestView;
 using raft::trace::ClusterState;
 using raft::trace::NodeState;
-using raft::trace::VoteStanding;
-using raft::trace::VoteView;
 
 namespace {
 
@@ -36,143 +33,7 @@ struct RuleSetTr {
 
 constexpr std::string_view userClient = "you";
 
-bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
-{
-    return std::ranges::find(nodes, node) != nodes.end();
-}
-
-Text tallyOf(const NodeState& node, const raft::Configuration& own, const raft::RuleBook& rules)
-{
-    const auto hasGranted = [&node](const raft::NodeId& voter) {
-        const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
-        return voter == node.id || (vote != node.votes.end() && vote->standing == VoteStanding::Granted);
-    };
-    if (own.isJoint()) // No single number of votes is enough.
-        return SceneTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
-            .arg(std::ranges::count_if(own.outgoing, hasGranted), own.outgoing.size(),
-                 std::ranges::count_if(own.voters, hasGranted), own.voters.size());
-    const bool countsItself = own.voters.empty() || own.isVoter(node.id); // A node that is leaving does not.
-    const int votes = (countsItself ? 1 : 0)
-        + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
-    const Text has = node.role == Role::Candidate ? SceneTr::tr("%n votes", nullptr, votes)
-                                                  : SceneTr::tr("%n pre-votes", nullptr, votes);
-    return withMajority(has, raft::neededToWin(rules)(own.voters.size()), own.voters.size());
-}
-
-// The words stand beside the voter, so they name the candidate wherever they are about it.
-Text denialText(raft::trace::Denial denial, const Text& candidate)
-{
-    using enum raft::trace::Denial;
-    Text denied = SceneTr::tr("denied %1", "a candidate").arg(candidate);
-    switch (denial) {
-    case AlreadyVoted:
-        return denied + "\n" + SceneTr::tr("(one vote per term)");
-    case LogBehind:
-        return denied + "\n" + SceneTr::tr("(%1's log is behind)").arg(candidate);
-    case OldTerm:
-        return denied + "\n" + SceneTr::tr("(%1's term is old)").arg(candidate);
-    case LeaderAlive:
-        return denied + "\n" + SceneTr::tr("(there is a leader)");
-    case Unknown:
-        break;
-    }
-    return denied;
-}
-
-// A node shows its vote while its candidate campaigns, and its answer to the newest of the candidates.
-TextList answersOf(const NodeState& node, const ClusterState& state)
-{
-    Text granted;
-    Text denial;
-    const NodeState* denied = nullptr;
-    for (const NodeState& candidate : state.nodes) {
-        const auto vote = std::ranges::find(candidate.votes, node.id, &VoteView::voter);
-        if (!isCampaigning(candidate) || vote == candidate.votes.end())
-            continue;
-        if (vote->denial && (denied == nullptr || candidate.roleSince > denied->roleSince)) {
-            denied = &candidate;
-            denial = denialText(*vote->denial, text::of(candidate.id));
-        }
-        const bool isGranted =
-            vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;
-        if (candidate.role == Role::PreCandidate && isGranted && granted.isEmpty())
-            granted = SceneTr::tr("would vote for %1").arg(text::of(candidate.id));
-        if (candidate.role == Role::Candidate && node.votedFor == candidate.id && !node.leader
-            && node.currentTerm == candidate.currentTerm && !isPlayedByMoves(state))
-            granted = SceneTr::tr("voted for %1").arg(text::of(candidate.id));
-    }
-    return {granted, denial};
-}
-
-Text remarkOn(const NodeState& node, const raft::Configuration* members)
-{
-    if (node.up && node.incoming) {
-        const std::uint64_t percent =
-            node.incoming->total > 0 ? node.incoming->offset * 100 / node.incoming->total : 0;
-        return percent > 0 ? SceneTr::tr("receiving snapshot: %1%").arg(percent)
-                           : SceneTr::tr("receiving snapshot");
-    }
-    const bool keepsRole = node.up && (node.role == Role::Leader || isCampaigning(node));
-    if (keepsRole && members != nullptr && !members->voters.empty() && !members->isMember(node.id))
-        return SceneTr::tr("not a member");
-    // A node that lacks the joint entry still goes by the old configuration alone.
-    if (members == nullptr || !members->isJoint() || !members->isVoter(node.id)
-        || node.configuration != *members)
-        return {};
-    return !isAmong(members->voters, node.id)  ? SceneTr::tr("old voter")
-        : !isAmong(members->outgoing, node.id) ? SceneTr::tr("new voter")
-                                               : SceneTr::tr("old and new voter");
-}
-
 } // namespace
-
-NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts facts)
-{
-    const raft::Configuration* members = state.members();
-    NodeLabel label;
-    label.role = !node.up                                  ? SceneTr::tr("down")
-        : !facts.knowsRoles && node.role == Role::Follower ? SceneTr::tr("role unknown")
-                                                           : Narrator::role(node.role);
-    label.status = label.role;
-    label.isTroubled = !node.up || node.paused || facts.lacksMajority;
-    if (!node.up)
-        return label;
-
-    const bool knowsMembers = members != nullptr && !members->voters.empty();
-    const raft::Configuration& own = knowsMembers ? node.configurationOr(*members) : node.configuration;
-    const bool isOutsider = knowsMembers && !members->isMember(node.id);
-    const bool keepsRole = node.role == Role::Leader || isCampaigning(node);
-    if (node.paused)
-        label.status = SceneTr::tr("paused");
-    else if (isOutsider && !keepsRole)
-        label.status = SceneTr::tr("not a member");
-    else if (node.role == Role::Learner && own.isVoter(node.id)) // Only a lost disk takes a voter's vote.
-        label.status = SceneTr::tr("recovering");
-    else if (facts.lacksMajority)
-        label.status = state.rulesOf(node.id).copiesToCommit() != 0 || state.violationCount > 0
-            ? SceneTr::tr("cannot commit")
-            : SceneTr::tr("no majority");
-    if (isPlayedByMoves(state) && !node.currentTerm.isZero())
-        label.ballot = node.votedFor ? SceneTr::tr("voted for %1").arg(text::of(*node.votedFor))
-                                     : SceneTr::tr("votedFor empty");
-    return label;
-}
-
-Text noteOf(const NodeState& node, const ClusterState& state, bool knowsVotes)
-{
-    const raft::Configuration* members = state.members();
-    TextList lines;
-    if (knowsVotes && isCampaigning(node)) {
-        const raft::Configuration& own =
-            members != nullptr ? node.configurationOr(*members) : node.configuration;
-        lines = {tallyOf(node, own, state.rulesOf(node.id))};
-    } else if (knowsVotes && node.up) {
-        lines = answersOf(node, state);
-    }
-    lines.push_back(remarkOn(node, members));
-    std::erase(lines, Text());
-    return Text::join(lines, "\n");
-}
 
 bool isCampaigning(const NodeState& node)
 {

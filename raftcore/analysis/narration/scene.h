@@ -9,9 +9,11 @@
 namespace ui::scene {
 
 struct NodeLabel {
-    Text role;   // "leader", also if it has no majority
-    Text status; // beside its name: the role, or what matters more, such as "paused"
-    Text ballot; // in a run of Break it, where the next move depends on it: "voted for S2"
+    Text role{};
+    Text status{}; // beside its name: the role, or what matters more, such as "paused"
+    // Below its name: "voted for S2", where the next move depends on it, or how long ago it was heard. At most two lines.
+    Text ballot{};
+    Text remark{}; // what only the viewer knows of it: "no majority"
     bool isTroubled = false;
     friend bool operator==(const NodeLabel&, const NodeLabel&) = default;
 };
@@ -19,6 +21,7 @@ struct NodeLabel {
 struct NodeFacts {
     bool knowsRoles = true;
     bool lacksMajority = false;
+    raft::Duration shortestAge{}; // that can be read at the speed of the run
 };
 
 NodeLabel labelOf(const raft::trace::NodeState& node, const raft::trace::ClusterState& state,

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/scenelabels.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 
 #include <algorithm>
 
@@ -28,6 +29,7 @@ public:
         addCards();
         if (m_focus.packet && m_focus.source == Focus::Source::User)
             m_scene.describesPacket = take();
+        addTermNews();
         addNodeNotes();
         if (m_viewing.header != nullptr)
             addLogLabels();
@@ -55,6 +57,7 @@ private:
         m_scene.frames = labelsOfFrames(m_state);
         m_scene.pairs = labelsOfPairs(m_state, m_viewing.usualDelay, m_viewing.playhead);
         m_used = std::min(m_scene.pairs.size(), maxCountedDelays);
+        addNotice(Notice::Kind::Viewpoint, viewpointNotice(m_state, m_viewing.wayBack), maxLabels);
         addNotice(Notice::Kind::Violation, violationNotice(m_state), maxLabels);
         addNotice(Notice::Kind::RulesOff, m_viewing.rulesOff, maxLabels);
         addNotice(Notice::Kind::Members, jointNotice(m_state, m_viewing.progress), maxLabels);
@@ -125,7 +128,7 @@ private:
                 nodes.push_back(id);
         };
         for (const NodeState& candidate : m_state.nodes) {
-            if (!isCampaigning(candidate) || !m_focus.has(candidate.id))
+            if (!isCampaigning(candidate) || !m_focus.has(candidate.id) || m_viewing.isAsking)
                 continue;
             for (const NodeState& rival : m_state.nodes) {
                 if (isCampaigning(rival) && rival.currentTerm == candidate.currentTerm)
@@ -139,6 +142,16 @@ private:
         return nodes;
     }
 
+    // From its own viewpoint, this is the first that a node hears of an election.
+    void addTermNews()
+    {
+        const NodeState* own = m_state.node(m_state.viewpoint);
+        const raft::Duration stay = std::max(commitStays, 4 * m_viewing.fade);
+        if (own != nullptr && !own->observed.termFrom.isEmpty() && !isCampaigning(*own)
+            && m_viewing.playhead < own->observed.termSince + stay && take())
+            m_scene.nodeNotes[own->id] = termNews(*own);
+    }
+
     // Equal notes are one, which stands at the first of its nodes and names them all.
     void addNodeNotes()
     {
@@ -150,7 +163,8 @@ private:
         std::vector<std::pair<Text, std::vector<raft::NodeId>>> notes;
         for (const raft::NodeId& id : nodesWithNotes()) {
             const NodeState* node = m_state.node(id);
-            const Text words = node != nullptr ? noteOf(*node, m_state, m_viewing.votes) : Text();
+            const bool mayHaveNote = node != nullptr && !m_scene.nodeNotes.contains(id);
+            const Text words = mayHaveNote ? noteOf(*node, m_state, m_viewing.votes) : Text();
             const auto equal = std::ranges::find(notes, words, &decltype(notes)::value_type::first);
             if (equal != notes.end())
                 equal->second.push_back(id);
@@ -207,7 +221,7 @@ private:
         };
         for (const auto& [to, recent] : recentOverlays(m_state, header, m_viewing.playhead)) {
             const Overlay handled = withConflict(recent, m_viewing.news);
-            if (m_focus.covers(handled.from, to) && !isOvertaken(handled)
+            if (m_focus.covers(handled.from, to) && !isOvertaken(handled) && !m_viewing.isAsking
                 && (!best || rankOf(handled) > rankOf(*best)))
                 best = handled;
         }
@@ -284,7 +298,7 @@ private:
         if (request && take())
             m_scene.strip = Strip{*request, titleOf(*request)};
         const NodeState* leader = m_viewing.progress ? leaderInFocus() : nullptr;
-        if (leader != nullptr)
+        if (leader != nullptr && !m_viewing.isAsking)
             addCounts(*leader);
         if (m_scene.strip) {
             if (const Text words = conflictWords(*request); !words.isEmpty() && take())
@@ -325,6 +339,9 @@ private:
             if (hasCause && m_used < maxLabels && ended.endedAt + m_viewing.fade > m_viewing.playhead
                 && ended.packet.msg && !isRoutine(*ended.packet.msg))
                 namePacket(ended.packet.id, lossWords(*ended.lost));
+            // From a node's viewpoint, a packet is seen only once it has arrived.
+            if (namesFlying && !m_state.viewpoint.isEmpty() && ended.endedAt + m_viewing.fade > m_viewing.playhead)
+                nameFlying(ended.packet);
         }
     }
 

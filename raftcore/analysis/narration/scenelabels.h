@@ -44,11 +44,13 @@ struct Viewing {
     bool client = false;  // the clients' card is wanted
     Text rulesOff;        // those that Raft needs
     Text remark;          // about other rules and settings
+    Text wayBack;         // from a node's viewpoint: "Esc returns"
+    bool isAsking = false; // Ask me is on, so no label tells how another node has decided or will decide.
 };
 
 // A cluster that is not quite Raft says so in its picture, and so in every screenshot.
 struct Notice {
-    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral };
+    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral, Viewpoint };
     Kind kind = Kind::Neutral;
     Text words;
 };
@@ -102,6 +104,12 @@ Scene sceneOf(const raft::trace::ClusterState& state, const Viewing& viewing);
 inline raft::Time freshSince(const Viewing& viewing)
 {
     return viewing.playhead - 4 * viewing.fade;
+}
+
+// A number that counts up is too fast to be read below this.
+inline raft::Duration shortestAgeOf(const Viewing& viewing)
+{
+    return viewing.isSlow ? raft::Duration() : viewing.fade / 4;
 }
 
 } // namespace ui::scene

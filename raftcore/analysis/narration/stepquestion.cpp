@@ -79,11 +79,12 @@ private:
         m_question.answers.push_back({text, topic});
     }
 
-    // Of two true reasons, the node gives only the first. The other is no wrong answer, so it is left out.
-    void offerRefusal(const Text& text, Topic topic, bool isRefused, bool isTrue)
+    // A wrong answer is offered only if some fact could mislead a student to it. Of two true reasons, the node gives
+    // only the first. The other is no wrong answer, so it is left out too.
+    void offerRefusal(const Text& text, Topic topic, bool isRefused, bool isTrue, bool isPlausible = true)
     {
         const bool isRight = isRefused && topic == m_question.kind.topic;
-        if (isRight || !isRefused || !isTrue)
+        if (isRight || (isPlausible && !(isRefused && isTrue)))
             offer(text, topic, isRight);
     }
 
@@ -166,12 +167,14 @@ private:
         if (m_node.votedFor && m_step.seen<raft::TermChanged>() != nullptr)
             m_remark = tr("The new term has cleared votedFor.");
         offer(tr("Yes"), Topic::UpToDate, vote->granted);
-        offerRefusal(tr("No: the term is old"), Topic::OldTerm, !vote->granted, isOld);
+        offerRefusal(tr("No: the term is old"), Topic::OldTerm, !vote->granted, isOld,
+                     request.term != m_node.currentTerm);
         offerRefusal(tr("No: it has already voted"), Topic::OneVote, !vote->granted,
-                     isOld && m_node.votedFor);
+                     isOld && m_node.votedFor, m_node.votedFor.has_value());
         offerRefusal(tr("No: its own log is more up-to-date"), Topic::UpToDate, !vote->granted,
                      std::pair(m_node.log.lastTerm(), last)
-                         > std::pair(request.lastLogTerm, request.lastLogIndex));
+                         > std::pair(request.lastLogTerm, request.lastLogIndex),
+ !last.isZero());
     }
 
     void ask(const raft::AppendEntries& request)
@@ -202,7 +205,9 @@ private:
              tr("Does %1 accept, and what is its log afterward?"),
              {Rule::LogMatchingCheck, Rule::TruncateOnConflictOnly});
         offerLogs(request.prevLogIndex, entries, !isRejected);
-        offerRefusal(tr("No: the term is old"), Topic::OldTerm, isRejected, isOld);
+        const auto differs = [this](raft::Term term) { return term != m_node.currentTerm; };
+        offerRefusal(tr("No: the term is old"), Topic::OldTerm, isRejected, isOld,
+                     differs(request.term) || differs(request.prevLogTerm) || std::ranges::any_of(entries, differs));
         offerRefusal(tr("No: the logs do not match"), Topic::Consistency, isRejected, !matches);
     }
 
@@ -298,7 +303,7 @@ private:
             && !m_step.rules.isOn(Rule::Pipelining)
             && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex)) {
             askNextIndex(situation, words, reply.matchIndex,
-                         {reply.matchIndex, before->next.next(), reply.matchIndex + 2});
+                         {reply.matchIndex, before->next.next()});
             m_remark = tr("nextIndex is the index after matchIndex.");
         }
     }
@@ -340,7 +345,7 @@ private:
                   index > reached ? Topic::Majority : Topic::OwnTerm, commit != nullptr && index == reached);
         offerRefusal(tr("No: too few copies"), Topic::Majority, commit == nullptr, confirmed > reached);
         offerRefusal(tr("No: the entry is from an earlier term"), Topic::OwnTerm, commit == nullptr,
-                     isOld(confirmed));
+                     isOld(confirmed), isOld(m_node.commitIndex.next()) || isOld(m_node.log.firstIndex()));
     }
 
     const decision::Step& m_step;

@@ -20,14 +20,16 @@ class StepTeller {
     RAFT_TR_CONTEXT(ui::StepTeller)
 
 public:
-    StepTeller(StepSpan step, const ClusterState& before, const TraceStore& store, const index::RunIndex& run)
-        : m_before(before)
+    StepTeller(StepSpan step, const ClusterState& before, const TraceStore& store, const index::RunIndex& run,
+               const NodeId& viewpoint)
+        : m_viewpoint(viewpoint)
+        , m_before(before)
         , m_store(store)
         , m_run(run)
         , m_narrator(narratorFor(store, run))
     {
         store.forEach(step.first, step.last, [this](const Event& event) {
-            if (m_events.empty() || !is<Loaded>(event)) // A start can load a million entries.
+            if ((m_events.empty() || !is<Loaded>(event)) && isSeen(event)) // A start can load a million entries.
                 m_events.push_back(event);
             return true;
         });
@@ -64,6 +66,14 @@ private:
     {
         return (std::holds_alternative<Body>(event.body) || ...);
     }
+    // The network's events bear the name of the receiver, which notices none of them.
+    [[nodiscard]] bool isSeen(const Event& event) const
+    {
+        return m_viewpoint.isEmpty()
+            || (event.node == m_viewpoint
+                && !is<PacketLost, PacketDue, PacketDuplicated, CommandGiven, AdminGiven, FaultBegan, FaultHealed,
+                       DiskChanged, Violated, Noted>(event));
+    }
     template <class... Body>
     [[nodiscard]] const Event* find() const
     {
@@ -99,7 +109,8 @@ private:
         if (isResent(message))
             return true;
         const auto* request = std::get_if<AppendEntries>(&message);
-        if (request == nullptr || request->entries.empty() || m_before.packets.lost.empty())
+        if (request == nullptr || request->entries.empty() || m_before.packets.lost.empty()
+            || !m_viewpoint.isEmpty())
             return false;
         const auto latest =
             std::find_if(m_before.ended.rbegin(), m_before.ended.rend(), [&](const EndedPacket& ended) {
@@ -264,7 +275,7 @@ private:
     {
         if (const auto* delivered = std::get_if<PacketDelivered>(&first().body)) {
             m_input = {delivered->from, packet(delivered->id).msg};
-            const Text words = delivered->id.copies > 0 ? tr("receives %1 from %2 as a duplicate")
+            const Text words = delivered->id.copies > 0 && m_viewpoint.isEmpty() ? tr("receives %1 from %2 as a duplicate")
                 : m_input.msg && repeatsLoss(*m_input.msg, m_node->id) ? tr("receives %1, resent by %2")
                                                                        : tr("receives %1 from %2");
             m_clauses.push_back(words.arg(nounOfInput(), text::of(delivered->from)));
@@ -469,6 +480,7 @@ private:
         }
     }
 
+    NodeId m_viewpoint;
     const ClusterState& m_before;
     const TraceStore& m_store;
     const index::RunIndex& m_run;
@@ -484,9 +496,9 @@ private:
 } // namespace
 
 StepStory tellStep(StepSpan step, const ClusterState& before, const TraceStore& store,
-                   const index::RunIndex& run)
+                   const index::RunIndex& run, const NodeId& viewpoint)
 {
-    return StepTeller(step, before, store, run).tell();
+    return StepTeller(step, before, store, run, viewpoint).tell();
 }
 
 } // namespace ui

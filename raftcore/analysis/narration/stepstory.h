@@ -16,8 +16,10 @@ struct StepStory {
     std::uint64_t headline = 0; // its most important event, if it has one
 };
 
-// `before` is the state before the step's first event. The index must cover the step.
+// `before` is the state before the step's first event. The index must cover the step. With a viewpoint, it tells
+// only what that node observes and does.
 StepStory tellStep(StepSpan step, const raft::trace::ClusterState& before,
-                   const raft::trace::TraceStore& store, const raft::index::RunIndex& run);
+                   const raft::trace::TraceStore& store, const raft::index::RunIndex& run,
+                   const raft::NodeId& viewpoint = {});
 
 } // namespace ui

@@ -10,8 +10,8 @@ namespace ui::scene {
 inline std::optional<Focus> focusOnSubject(const Subject& subject, const raft::trace::ClusterState& state)
 {
     constexpr Focus::Source user = Focus::Source::User;
-    if (const auto* node = std::get_if<NodeRef>(&subject))
-        return Focus{user, {node->node}};
+    if (const auto* node = std::get_if<NodeRef>(&subject)) // A viewpoint keeps the focus on its own node.
+        return state.viewpoint.isEmpty() ? std::optional(Focus{user, {node->node}}) : std::nullopt;
     if (const auto* entry = std::get_if<EntryRef>(&subject))
         return Focus{.source = user, .nodes = {entry->node}, .index = entry->index};
     if (const auto* link = std::get_if<LinkRef>(&subject))

@@ -10,6 +10,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/outagewords.h"
 #include "raftcore/teaching/page/sceneparts.h"
@@ -124,6 +125,8 @@ Value styleOfScene()
                           {"fadingShare", fraction(scene::fadingShare)},
                           {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
                           {"slowestLingering", fraction(ui::slowestLingering)},
+                          {"sight", fraction(scene::sight)},
+                          {"firstSeenAt", fraction(scene::firstSeenAt)},
                           {"maxLargeMessages", scene::maxLargeMessages},
                           {"maxNodesWithLargeMessages", scene::maxNodesWithLargeMessages}});
 }
@@ -201,6 +204,36 @@ public:
         if (m_shotAt.empty() || m_state.n != m_shotEvent)
             shoot();
         return piece(end);
+    }
+
+    // Only for a camera that has taken nothing.
+    Value takeStill(const trace::ClusterState& known, const ui::scene::Viewing& viewing)
+    {
+        m_state = known;
+        m_shortestAge = ui::scene::shortestAgeOf(viewing);
+        followAll();
+        std::map<NodeId, trace::PacketState> arrivals; // The latest on each link glides the last part of its way.
+        for (const trace::EndedPacket& ended : known.ended) {
+            if (m_now >= ended.endedAt + viewing.fade)
+                continue;
+            trace::PacketState& packet = arrivals[ended.packet.from] = ended.packet;
+            packet.sentAt = ended.endedAt;
+            packet.due = ended.endedAt + viewing.fade;
+        }
+        for (const auto& [from, packet] : arrivals)
+            m_flights.emplace(packet.id, Flight{packet, 0, {0, std::lround(100 * ui::scene::firstSeenAt)}});
+        for (const auto& [node, commit] : viewing.news.commits)
+            m_nodes[node].commits.add(0, {whole(commit.last.value() + 1 - commit.first.value())});
+        for (const auto& [node, overwrite] : viewing.news.overwrites) {
+            Row row;
+            for (const auto& [index, entry] : overwrite.entries)
+                addOverwritten(index, *entry, row);
+            m_nodes[node].overwrites.add(0, row);
+        }
+        for (const NodeState& node : known.nodes)
+            m_nodes[node.id].changedFrom = Index(node.log.lastIndex().value() - std::min(node.log.lastIndex().value(), mostShownEntries));
+        shoot();
+        return piece(m_now);
     }
 
     const index::RunIndex& indexOfRun()
@@ -283,7 +316,7 @@ private:
         ui::scene::Viewing viewing = viewingOf(m_state, m_run.header(), m_now);
         viewing.isSlow = !isLarge;
         if (!isLarge || m_overwriteFrame >= 0)
-            viewing.news = m_news.at(m_run, m_state.n, m_now, 0);
+            viewing.news = m_news.at(m_run, m_state, m_now, 0);
         const ui::scene::Scene scene = ui::scene::sceneOf(m_state, viewing);
         m_hasLabels = !scene.notices.empty() || !scene.nodeNotes.empty() || !scene.logNotes.empty();
         const Row usual = rowOf(labelsOfFocus(scene, m_state));
@@ -387,7 +420,7 @@ private:
     {
         return knows(fact) ? whole(value) : -1;
     }
-    [[nodiscard]] Duration usualDelay() const { return usualDelayOf(m_run.header()); }
+    [[nodiscard]] Duration usualDelay() const { return ui::scene::usualFlightOf(m_run.header()); }
     [[nodiscard]] std::int64_t placeOf(const NodeId& id) const
     {
         const NodeState* node = m_state.node(id);
@@ -459,15 +492,17 @@ private:
             Row row;
             const Index first = std::max(truncated->from, node->log.firstIndex());
             const Index last = std::min(node->log.lastIndex(), first + (ui::scene::maxOverwrittenShown - 1));
-            for (Index index = first; index <= last; index = index.next()) {
-                const Entry& entry = *node->log.at(index);
-                row.insert(row.end(),
-                           {whole(index.value()), whole(entry.term.value()),
-                            textOf(ui::scene::wordsOf(entry)),
-                            textOf(ui::scene::aboutOverwritten(index, entry))});
-            }
+            for (Index index = first; index <= last; index = index.next())
+                addOverwritten(index, *node->log.at(index), row);
             m_nodes[event.node].overwrites.add(frame(), row);
         }
+    }
+
+    void addOverwritten(Index index, const Entry& entry, Row& row)
+    {
+        row.insert(row.end(),
+                   {whole(index.value()), whole(entry.term.value()), textOf(ui::scene::wordsOf(entry)),
+                    textOf(ui::scene::aboutOverwritten(index, entry))});
     }
 
     // While something waits for a commit, the status also changes with time.
@@ -478,21 +513,24 @@ private:
             leader != nullptr && (!m_state.requests.empty() || leader->log.lastIndex() > leader->commitIndex);
         if (!std::exchange(m_awaitsCommit, awaitsCommit) && !awaitsCommit && !m_concernsAll)
             return;
-        const ui::why::CommitStatus status =
-            ui::why::commitStatusOf(m_state, m_run.header(), &m_indexer.index().timeline());
+        const ui::why::CommitStatus status = m_state.viewpoint.isEmpty()
+            ? ui::why::commitStatusOf(m_state, m_run.header(), &m_indexer.index().timeline())
+            : ui::why::CommitStatus{.headline = "–", .reason = {}};
         m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
     }
 
     void shootNode(const NodeState& node, NodeTracks& tracks)
     {
         const bool lacksMajority =
-            node.up && node.role == Role::Leader && knows(Known::Rules) && !index::canCommit(m_state, node);
+            node.up && node.role == Role::Leader && knows(Known::Rules) && m_state.viewpoint.isEmpty() && !index::canCommit(m_state, node);
         const ui::scene::NodeLabel label =
-            ui::scene::labelOf(node, m_state, {knows(Known::Roles), lacksMajority});
+            ui::scene::labelOf(node, m_state, {knows(Known::Roles), lacksMajority, m_shortestAge});
         Text look = !node.up                                      ? "down"
             : !knows(Known::Roles) && node.role == Role::Follower ? "unknown"
                                                                   : Text(toString(node.role));
-        if (node.up && label.isTroubled)
+        if (m_state.isHearsay(node.id))
+            look = ui::scene::isTakenForLeader(node, m_state) ? "leader hearsay" : "hearsay";
+        else if (node.up && (node.paused || lacksMajority))
             look += node.paused ? " paused" : " stranded";
         std::string votes;
         if (knows(Known::Votes) && ui::scene::isCampaigning(node)) {
@@ -509,7 +547,8 @@ private:
             {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
              textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
-             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))) : 0});
+             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))) : 0,
+ textOf(label.remark)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -652,6 +691,7 @@ private:
     Stops m_stops;
     ui::scene::NewsReader m_news;
     Time m_now;
+    Duration m_shortestAge{};
     std::map<NodeId, NodeTracks> m_nodes;
     std::set<NodeId> m_touched;
     std::map<PacketId, Flight> m_flights;
@@ -688,6 +728,12 @@ std::optional<Value> Camera::take(std::uint64_t last, Time end, const std::funct
 const index::RunIndex& Camera::indexOfRun()
 {
     return m_impl->indexOfRun();
+}
+
+Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing)
+{
+    return Value::object({{"film", Camera::Impl(run, Camera::Scenes::Asked, known.t, {}).takeStill(known, viewing)},
+                          {"scene", partsOfScene(known, viewing)}});
 }
 
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

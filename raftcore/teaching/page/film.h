@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/scenelabels.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/teaching/page/value.h"
 #include "raftcore/trace/store.h"
@@ -15,6 +16,7 @@ class RunIndex;
 namespace raft::page {
 
 constexpr std::uint64_t mostPageEvents = 200'000;
+constexpr std::uint64_t mostShownEntries = 500; // of one log, as in resources/page/logs.js
 
 // The page knows a packet by one number.
 constexpr std::uint64_t packetCopies = 256;
@@ -47,9 +49,13 @@ public:
     const index::RunIndex& indexOfRun(); // of all its events so far
 
 private:
+    friend Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing);
     class Impl;
     std::unique_ptr<Impl> m_impl;
 };
+
+// What one node knows, from scene::stateKnownFrom(): a film of one frame, and its scene.
+Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing);
 
 // A range that is too long is refused, and the error names one that fits.
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

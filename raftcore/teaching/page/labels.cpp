@@ -6,6 +6,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/cluster/commands/verbs.h"
 
 namespace raft::page {
@@ -183,7 +184,7 @@ Value labels()
         {"download", PageTr::tr("Save this exercise to solve it in Raftarium")},
         {"moreKeys",
          PageTr::tr("A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 "
-                    "to 9 select a node.")},
+                    "to 9 select a node. S sees as that node.")},
         {"allowed", PageTr::tr("Allowed: %1")},
         {"stopped", PageTr::tr("The engine has stopped. Reload the page.")},
         {"highestTerm", PageTr::tr("Highest term")},
@@ -254,6 +255,14 @@ Value labels()
         {"entryFrom", PageTr::tr("Entry %1 from term %2")},
         {"entryOf", PageTr::tr("%1, index %2")},
         {"askMe", ui::quiz::Quiz::title()},
+        {"seeAs", PageTr::tr("See as %1")},
+        {"seeAll", PageTr::tr("See the whole cluster")},
+        {"wayBack", PageTr::tr("Hold %1 for the truth. Esc returns.").arg("T")},
+        {"cover", ui::scene::aboutCover(NodeId("%1"))},
+        {"notStarted", PageTr::tr("%1 has not started yet.")},
+        {"knowsInside", PageTr::tr("A mark inside a node is something that it knows.")},
+        {"viewerOnly", PageTr::tr("Only you know this")},
+        {"hearsay", PageTr::tr("Known only from messages")},
         {"goOn", PageTr::tr("Continue")},
         {"stopAsking", PageTr::tr("Stop asking")},
         {"fastBacktracking", ui::rules::title(Rule::FastBacktracking)},

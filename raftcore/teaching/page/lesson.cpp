@@ -2,11 +2,14 @@
 #include "raftcore/teaching/page/lesson.h"
 
 #include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/narration/way.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/variantopening.h"
 #include "raftcore/teaching/page/breaking.h"
+#include "raftcore/teaching/page/sceneparts.h"
+#include "raftcore/trace/history.h"
 
 #include <algorithm>
 
@@ -141,10 +144,19 @@ private:
         const bool isGuided =
             std::ranges::any_of(m_staged.moments, [](const auto& each) { return each.show.has_value(); });
         for (const ui::WayLeg& leg : ui::wayBetween({before.n, before.at}, {moment.n, moment.at},
-                                                    *m_staged.lab->trace(), m_index, !isGuided))
+                                                    *m_staged.lab->trace(), m_index, !isGuided && moment.seeAs.isEmpty()))
             legs.emplace_back(
                 Values{leg.to.event, leg.to.time, leg.travel.count(), leg.rest.count(), leg.isTold ? 1 : 0});
         return legs;
+    }
+
+    // A page without an engine cannot ask for it.
+    [[nodiscard]] Value stillAt(const scenario::Moment& moment) const
+    {
+        const trace::TraceStore& run = *m_staged.lab->trace();
+        const trace::ClusterState known = ui::scene::stateKnownFrom(
+            {moment.seeAs}, trace::History(m_staged.lab->trace()).stateAfter(moment.n), run.header(), moment.at);
+        return stillOf(run, known, viewingOf(known, run.header(), moment.at));
     }
 
     [[nodiscard]] Value captionOf(const scenario::Moment& moment, std::string_view variant) const
@@ -163,6 +175,8 @@ private:
              {"why", told(step.why, moment.names)},
              {"action", told(step.tryIt, moment.names)},
              {"highlight", highlight},
+             {"seeAs", moment.seeAs.view()},
+             {"still", moment.seeAs.isEmpty() ? Value() : stillAt(moment)},
              {"show", moment.show ? Value(*moment.show) : Value()},
              {"question", question != nullptr ? questionOf(*question, moment.names) : Value()}});
     }

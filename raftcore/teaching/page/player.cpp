@@ -5,6 +5,8 @@
 #include "raftcore/analysis/narration/quiz.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
+#include "raftcore/analysis/narration/stepstory.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/questions.h"
@@ -60,6 +62,7 @@ struct Request {
     {
         return Time(static_cast<std::int64_t>(std::min<std::uint64_t>(number("time"), 1ULL << 50U)));
     }
+    [[nodiscard]] NodeId viewpoint() const { return NodeId(text("viewpoint").substr(0, 15)); }
     [[nodiscard]] Student student() const { return {text("student"), text("normalized")}; }
     [[nodiscard]] ui::Subject subject() const
     {
@@ -139,6 +142,10 @@ public:
         }
         if (ask == "scene")
             return scene(request);
+        if (ask == "seeAs")
+            return still(request);
+        if (ask == "ownStep")
+            return ownStep(request);
         if (ask == "give")
             return give(request);
         if (ask == "undo")
@@ -207,6 +214,7 @@ private:
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
         m_failsByWaiting.reset();
         m_news = {};
+        m_toldStep = {};
         m_quiz.beginRun();
     }
 
@@ -392,7 +400,8 @@ private:
         if (auto focus = isUnknown ? std::nullopt : ui::scene::focusOnSubject(subject, state))
             return focus;
         if (request.number("isTold") != 0) {
-            const auto step = ui::RunSteps(m_camera->indexOfRun()).at(state.n);
+            const index::RunIndex& index = m_camera->indexOfRun();
+            const auto step = state.viewpoint.isEmpty() ? ui::RunSteps(index).at(state.n) : ui::NodeSteps(index, state.viewpoint).at(state.n);
             trace::Event first;
             if (step && events().read(step->first, first))
                 return ui::scene::focusOnEvent(first, state, Focus::Source::Sentence);
@@ -403,19 +412,53 @@ private:
         return focus.nodes.empty() ? std::nullopt : std::optional(focus);
     }
 
-    Value scene(const Request& request)
+    ui::scene::Viewing viewingFor(const Request& request, const trace::ClusterState& state)
     {
-        const trace::ClusterState& state = stateAt(request);
         ui::scene::Viewing viewing = viewingOf(state, events().header(), request.time());
         viewing.focus = focusOf(request, state);
         viewing.isSlow = request.number("isSlow") != 0;
-        viewing.news = m_news.at(events(), state.n, viewing.playhead, 0);
+        viewing.isAsking = request.number("asksMe") != 0;
+        viewing.news = m_news.at(events(), state, viewing.playhead, 0);
         if (request.number("hasLogs") == 0)
             viewing.logs = {};
-        const ui::scene::Scene scene = ui::scene::sceneOf(state, viewing);
-        Value::Members parts = cardsOf(scene, state, viewing);
-        std::ranges::move(labelsOfFocus(scene, state), std::back_inserter(parts));
-        return Value::object(parts);
+        return viewing;
+    }
+
+    Value scene(const Request& request)
+    {
+        const trace::ClusterState& state = stateAt(request);
+        return partsOfScene(state, viewingFor(request, state));
+    }
+
+    Value still(const Request& request)
+    {
+        const ui::scene::Viewpoint from{request.viewpoint(), packetOfNumber(request.number("arriving"))};
+        const trace::ClusterState known = ui::scene::stateKnownFrom(from, stateAt(request), events().header(), request.time());
+        ui::scene::Viewing viewing = viewingFor(request, known);
+        viewing.wayBack = request.text("wayBack");
+        return stillOf(events(), known, viewing);
+    }
+
+    // The node's step that "which" names: its last event, and its words. It is null if there is none.
+    Value ownStep(const Request& request)
+    {
+        const index::RunIndex& index = m_camera->indexOfRun();
+        const ui::NodeSteps steps(index, request.viewpoint());
+        const std::uint64_t n = std::min(request.number("event"), events().size());
+        const std::string which = request.text("which");
+        std::optional<ui::StepSpan> step = which == "news" ? steps.newsAt(n) : steps.at(n);
+        if (which == "next")
+            step = steps.events().after(n) != 0 ? ui::RunSteps(index).at(steps.events().after(n)) : std::nullopt;
+        else if (which == "previous" && step)
+            step = steps.at(step->first - 1);
+        if (!step)
+            return {};
+        if (m_toldStep.first != std::pair(request.viewpoint(), step->last)) {
+            const ui::StepStory story = ui::tellStep(*step, m_history->sibling().stateAfter(step->first - 1), events(), index, request.viewpoint());
+            m_toldStep = {{request.viewpoint(), step->last},
+                          Value::object({{"event", step->last}, {"time", index.events().timeOf(step->last)}, {"sentence", story.sentence}, {"reasons", story.reasons}})};
+        }
+        return m_toldStep.second;
     }
 
     Value why(const Request& request)
@@ -503,7 +546,6 @@ private:
     // For each node, those of its last entries that it does not know to be committed.
     Value fates(const Request& request)
     {
-        constexpr std::uint64_t mostShown = 500; // as in resources/page/panels.js
         const index::RunIndex& index = m_camera->indexOfRun();
         const ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
         ui::why::RunFates judged(evidence);
@@ -511,7 +553,7 @@ private:
         for (const trace::NodeState& node : evidence.state.nodes) {
             Values entries;
             for (Index at = node.log.lastIndex();
-                 at > node.commitIndex && node.log.contains(at) && entries.size() < mostShown;
+                 at > node.commitIndex && node.log.contains(at) && entries.size() < mostShownEntries;
                  at = at.previous()) {
                 const position::Fate fate = judged.fateOf(node, at);
                 entries.emplace_back(Values{at.value(), toString(fate), titleOf(fate)});
@@ -599,6 +641,7 @@ private:
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
     ui::scene::NewsReader m_news;
+    std::pair<std::pair<NodeId, std::uint64_t>, Value> m_toldStep; // The page asks for it in every frame.
     ui::quiz::Quiz m_quiz;
     SlicedSearch m_search;
     std::optional<bool> m_failsByWaiting; // after the last move of the budget

@@ -2,6 +2,7 @@
 #include "raftcore/teaching/page/sceneparts.h"
 
 #include "raftcore/analysis/narration/faultgroups.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 
 #include <algorithm>
 #include <array>
@@ -40,7 +41,7 @@ bool isDrawn(const trace::ActiveFault& active)
 
 Values noticesIn(const Scene& scene)
 {
-    constexpr std::array ids{"violation", "", "joint", "faults"}; // by kind
+    constexpr std::array ids{"violation", "", "joint", "faults", "viewpoint"}; // by kind
     Values notices;
     for (const ui::scene::Notice& notice : scene.notices)
         notices.emplace_back(Values{ids.at(static_cast<std::size_t>(notice.kind)), notice.words});
@@ -114,7 +115,7 @@ Values packetNamesIn(const Scene& scene, const ClusterState& state)
     const auto add = [&](PacketId id, const Text& words) {
         if (const auto way = ui::scene::focusOnPacket(id, state, scene.focus.source))
             names.emplace_back(Values{positionOf(way->from, state), positionOf(way->to, state), words,
-                                      !state.inFlight.contains(id)});
+                                      state.viewpoint.isEmpty() && !state.inFlight.contains(id)});
     };
     const auto chosen =
         scene.describesPacket ? state.inFlight.find(*scene.focus.packet) : state.inFlight.end();
@@ -127,16 +128,11 @@ Values packetNamesIn(const Scene& scene, const ClusterState& state)
 
 } // namespace
 
-Duration usualDelayOf(const trace::Header& header)
-{
-    return std::max(header.dataCenters.longestDelay(header.delay), Duration(1'000));
-}
-
 ui::scene::Viewing viewingOf(const ClusterState& state, const trace::Header& header, Time playhead)
 {
     ui::scene::Viewing viewing;
     viewing.playhead = playhead;
-    viewing.fade = 2 * usualDelayOf(header);
+    viewing.fade = 2 * ui::scene::usualFlightOf(header);
     viewing.isSlow = true;
     if (header.knows(trace::Known::Logs))
         viewing.logs = {.notes = 2, .hasStrip = true};
@@ -183,6 +179,14 @@ Value::Members labelsOfFocus(const Scene& scene, const ClusterState& state)
             {"logNotes", logNotes},
             {"marks", marks},
             {"counted", counted}};
+}
+
+Value partsOfScene(const ClusterState& state, const ui::scene::Viewing& viewing)
+{
+    const Scene scene = ui::scene::sceneOf(state, viewing);
+    Value::Members parts = cardsOf(scene, state, viewing);
+    std::ranges::move(labelsOfFocus(scene, state), std::back_inserter(parts));
+    return Value::object(parts);
 }
 
 Value valueOf(const ui::scene::Strip& strip)

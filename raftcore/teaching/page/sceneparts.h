@@ -8,14 +8,13 @@
 // store each part once, however often it recurs.
 namespace raft::page {
 
-Duration usualDelayOf(const trace::Header& header); // how long a message travels
-
 // In slow motion, with the usual focus, and with room for all labels of the logs.
 ui::scene::Viewing viewingOf(const trace::ClusterState& state, const trace::Header& header, Time playhead);
 
 Value::Members cardsOf(const ui::scene::Scene& scene, const trace::ClusterState& state,
                        const ui::scene::Viewing& viewing);
 Value::Members labelsOfFocus(const ui::scene::Scene& scene, const trace::ClusterState& state);
+Value partsOfScene(const trace::ClusterState& state, const ui::scene::Viewing& viewing); // all of them
 Value valueOf(const ui::scene::Strip& strip);
 
 } // namespace raft::page

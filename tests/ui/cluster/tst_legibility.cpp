@@ -269,7 +269,7 @@ private Q_SLOTS:
                     return true;
                 Look look = lookAt(sizes.at(event.n / (run.size() / 24) % sizes.size()));
                 look.playhead = event.t;
-                look.news = news.at(run, event.n, event.t, 0);
+                look.news = news.at(run, state, event.t, 0);
                 look.hasRows = seed % 2 != 0;
                 look.whyLink = {60, 24};
                 problems +=

@@ -509,14 +509,16 @@ private Q_SLOTS:
                 const Log before = truncated ? state.node(event.node)->log : Log();
                 state.apply(event);
                 if (state.n % 50 == 0)
-                    playing.at(trace, state.n, state.t, 0);
+                    playing.at(trace, state, state.t, 0);
                 if (!truncated)
                     continue;
                 ++truncations;
-                jumping.at(trace, state.n + 500, state.t + Duration(50'000), 0);
+                ClusterState later(trace.header());
+                later.n = state.n + 500;
+                jumping.at(trace, later, state.t + Duration(50'000), 0);
                 Look look = lookAt(truncations % 2 == 0 ? QSizeF(1036, 680) : QSizeF(420, 300), state.t);
                 for (ui::scene::NewsReader* reader : {&playing, &jumping}) {
-                    look.news = reader->at(trace, state.n, state.t, 0);
+                    look.news = reader->at(trace, state, state.t, 0);
                     const auto& removed = look.news.overwrites.at(event.node).entries;
                     QCOMPARE(removed.size(), std::min<std::size_t>(ui::scene::maxOverwrittenShown, before.lastIndex().value() + 1 - truncated->from.value()));
                     QVERIFY(std::ranges::all_of(removed, [&](const auto& each) { return *before.at(each.first) == *each.second; }));
@@ -525,7 +527,7 @@ private Q_SLOTS:
                 QCOMPARE(node.overwritten.at(0).index, truncated->from);
                 for (const Cell& cell : node.overwritten)
                     QVERIFY(QRectF(QPointF(), look.size).contains(cell.rect) && !cell.rect.intersects(node.logRect));
-                QVERIFY(jumping.at(trace, state.n, state.t + ui::scene::overwriteStays, 0).isEmpty());
+                QVERIFY(jumping.at(trace, state, state.t + ui::scene::overwriteStays, 0).isEmpty());
             }
         }
         QVERIFY2(truncations >= 5, qPrintable(QString::number(truncations)));
@@ -549,7 +551,7 @@ private Q_SLOTS:
         History history(trace);
         const auto shown = [&](Time playhead, double rate) {
             Look look = lookAt({1036, 680}, playhead);
-            look.news = ui::scene::NewsReader().at(*trace, commit, playhead, rate);
+            look.news = ui::scene::NewsReader().at(*trace, history.stateAfter(commit), playhead, rate);
             return build(history.stateAfter(commit), look).nodes[0];
         };
         const NodeShape node = shown(Time(10), 0.04);

@@ -138,7 +138,7 @@ private Q_SLOTS:
             look.playhead = time;
             look.frame = Duration(16);
             look.isSlow = look.client = true;
-            look.news = news.at(*run, state.n, time, 0.04);
+            look.news = news.at(*run, state, time, 0.04);
             return picture::build(state, look);
         };
         const auto paint = [&](QImage image, const picture::Picture& shown, const QRegion& region) {

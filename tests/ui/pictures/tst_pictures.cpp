@@ -170,7 +170,7 @@ private:
                 look.playhead = at;
                 look.size = size;
                 look.isSlow = true;
-                look.news = scene::NewsReader().at(*run, session.state().n, at, 0);
+                look.news = scene::NewsReader().at(*run, session.state(), at, 0);
                 picture::Highlight still;
                 still.paused = true;
                 picture::ClusterPainter(theme).paint(painter, picture::build(session.state(), look), still, ratio);
