@@ -6047,6 +6047,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Pause at each caption</source>
         <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
+    <message>
+        <source>See as this node</source>
+        <translation>Als dieser Knoten sehen</translation>
+    </message>
+    <message>
+        <source>Shows only what the node knows. Click another node to change sides, and press Esc to return.</source>
+        <translation>Zeigt nur, was der Knoten weiß. Ein Klick auf einen anderen Knoten wechselt die Seite, und Esc führt zurück.</translation>
+    </message>
+    <message>
+        <source>See as %1</source>
+        <translation>Als %1 sehen</translation>
+    </message>
+    <message>
+        <source>Show the truth while held</source>
+        <translation>Wahrheit zeigen, solange gedrückt</translation>
+    </message>
+    <message>
+        <source>While you see as a node, shows the whole cluster.</source>
+        <translation>Zeigt den ganzen Cluster, während Sie als ein Knoten sehen.</translation>
+    </message>
+    <message>
+        <source>You already see the whole cluster.</source>
+        <translation>Sie sehen bereits den ganzen Cluster.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7082,10 +7106,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Reparatur abspielen</translation>
     </message>
     <message>
-        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
-        <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, Q schaltet „Frag mich“ um, und 1 bis 9 wählen einen Knoten.</translation>
-    </message>
-    <message>
         <source>Answer the question first, so that Why does not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage, damit „Warum“ die Lösung nicht verrät.</translation>
     </message>
@@ -7236,6 +7256,38 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>You have reached the end of the path. Repeat any marked lessons, or choose a chapter below.</source>
         <translation>Sie sind am Ende des Pfads. Wiederholen Sie markierte Lektionen, oder wählen Sie unten ein Kapitel.</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node. S sees as that node.</source>
+        <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, Q schaltet „Frag mich“ um, und 1 bis 9 wählen einen Knoten. S zeigt, was dieser Knoten weiß.</translation>
+    </message>
+    <message>
+        <source>See as %1</source>
+        <translation>Als %1 sehen</translation>
+    </message>
+    <message>
+        <source>See the whole cluster</source>
+        <translation>Ganzen Cluster sehen</translation>
+    </message>
+    <message>
+        <source>Hold %1 for the truth. Esc returns.</source>
+        <translation>%1 halten: Wahrheit. Esc: zurück.</translation>
+    </message>
+    <message>
+        <source>%1 has not started yet.</source>
+        <translation>%1 ist noch nicht gestartet.</translation>
+    </message>
+    <message>
+        <source>A mark inside a node is something that it knows.</source>
+        <translation>Was in einem Knoten steht, weiß er selbst.</translation>
+    </message>
+    <message>
+        <source>Only you know this</source>
+        <translation>Das wissen nur Sie</translation>
+    </message>
+    <message>
+        <source>Known only from messages</source>
+        <translation>Nur aus Nachrichten bekannt</translation>
     </message>
 </context>
 <context>
@@ -12570,6 +12622,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>Lines understood: %1 of %2. Format: %3, read by guessing.</source>
         <translation>Verstandene Zeilen: %1 von %2. Format: %3, die Bedeutung ist geraten.</translation>
     </message>
+    <message>
+        <source>should name one node</source>
+        <translation>sollte einen Knoten nennen</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15960,6 +16016,28 @@ hat Index %1 und Term %2</translation>
         <source>requests hang</source>
         <translation>Anfragen hängen</translation>
     </message>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <comment>a duration</comment>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>last: %1</source>
+        <comment>the name of a message</comment>
+        <translation>zuletzt: %1</translation>
+    </message>
+    <message>
+        <source>nothing heard</source>
+        <translation>nichts gehört</translation>
+    </message>
+    <message>
+        <source>on disk: term %1</source>
+        <translation>gespeichert: Term %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16204,24 +16282,12 @@ hat Index %1 und Term %2</translation>
         <translation>Seine Seite der Partition: %1 (%2).</translation>
     </message>
     <message>
-        <source>%1 has not answered.</source>
-        <translation>%1 hat nicht geantwortet.</translation>
-    </message>
-    <message>
         <source>%1 said yes.</source>
         <translation>%1 hat zugestimmt.</translation>
     </message>
     <message>
         <source>%1 said no.</source>
         <translation>%1 hat abgelehnt.</translation>
-    </message>
-    <message>
-        <source>%1 said yes, but its reply has not arrived.</source>
-        <translation>%1 hat zugestimmt, aber die Antwort ist nicht angekommen.</translation>
-    </message>
-    <message>
-        <source>%1 said no, but its reply has not arrived.</source>
-        <translation>%1 hat abgelehnt, aber die Antwort ist nicht angekommen.</translation>
     </message>
     <message>
         <source>Your program is starting…</source>
@@ -16271,6 +16337,18 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>The latest requests of the clients, and their replies.</source>
         <translation>Die letzten Anfragen der Clients und ihre Antworten.</translation>
+    </message>
+    <message>
+        <source>Hold %1 for the truth. Esc returns.</source>
+        <translation>%1 halten: Wahrheit. Esc: zurück.</translation>
+    </message>
+    <message>
+        <source>No answer from %1 has arrived.</source>
+        <translation>Von %1 ist keine Antwort angekommen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot see whether it arrives.</source>
+        <translation>%1 sieht nicht, ob sie ankommt.</translation>
     </message>
 </context>
 <context>
@@ -17239,6 +17317,10 @@ hat Index %1 und Term %2</translation>
         <source>Its last entries are still on their way to its disk. Only what arrives there survives a restart.</source>
         <translation>Seine letzten Einträge sind noch auf dem Weg zur Festplatte. Nur was dort ankommt, übersteht einen Neustart.</translation>
     </message>
+    <message>
+        <source>%1 has not started yet.</source>
+        <translation>%1 ist noch nicht gestartet.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>
@@ -17683,6 +17765,18 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Entries not shown</source>
         <translation>Verborgene Einträge</translation>
+    </message>
+    <message>
+        <source>Only you know this</source>
+        <translation>Das wissen nur Sie</translation>
+    </message>
+    <message>
+        <source>Known only from messages</source>
+        <translation>Nur aus Nachrichten bekannt</translation>
+    </message>
+    <message>
+        <source>A mark inside a node is something that it knows.</source>
+        <translation>Was in einem Knoten steht, weiß er selbst.</translation>
     </message>
 </context>
 <context>
@@ -22905,6 +22999,54 @@ ab %2</translation>
     <message>
         <source>not read yet</source>
         <translation>noch nicht gelesen</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Viewpoint</name>
+    <message>
+        <source>This run does not record what its nodes knew.</source>
+        <translation>Dieser Lauf zeichnet nicht auf, was seine Knoten wussten.</translation>
+    </message>
+    <message>
+        <source>This recording lacks messages that its nodes received. Merge the recordings of all nodes.</source>
+        <translation>Dieser Aufzeichnung fehlen Nachrichten, die ihre Knoten empfangen haben. Führen Sie die Aufzeichnungen aller Knoten zusammen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot see this.</source>
+        <translation>Das kann %1 nicht sehen.</translation>
+    </message>
+    <message>
+        <source>What %1 knows</source>
+        <translation>Was %1 weiß</translation>
+    </message>
+    <message>
+        <source>learned term %1 from %2</source>
+        <translation>kennt Term %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 is down, and its disk does not say what %2 does.</source>
+        <translation>%1 ist ausgefallen, und auf seiner Platte steht nicht, was %2 tut.</translation>
+    </message>
+    <message>
+        <source>%1 has heard nothing from %2 since it started.</source>
+        <translation>%1 hat seit seinem Start nichts von %2 gehört.</translation>
+    </message>
+    <message>
+        <source>%1 last heard from %2 %3 ago:</source>
+        <comment>two nodes, a duration</comment>
+        <translation>%1 hat zuletzt vor %3 von %2 gehört:</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 for the leader.</source>
+        <translation>%1 hält %2 für den Leader.</translation>
+    </message>
+    <message>
+        <source>%1 keeps no record of what the log of %2 holds.</source>
+        <translation>%1 weiß nicht, was im Log von %2 steht.</translation>
+    </message>
+    <message>
+        <source>%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.</source>
+        <translation>%2 hat %1 bestätigt, dass ihre Logs bis Index %3 übereinstimmen. Der Rest ist unbekannt.</translation>
     </message>
 </context>
 <context>

@@ -6039,6 +6039,30 @@ The file may have been moved or changed since the import.</source>
         <source>Pause at each caption</source>
         <translation>每条解说处暂停</translation>
     </message>
+    <message>
+        <source>See as this node</source>
+        <translation>以此节点的视角查看</translation>
+    </message>
+    <message>
+        <source>Shows only what the node knows. Click another node to change sides, and press Esc to return.</source>
+        <translation>只显示该节点知道的内容。点击另一个节点可切换视角，按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>See as %1</source>
+        <translation>以 %1 的视角查看</translation>
+    </message>
+    <message>
+        <source>Show the truth while held</source>
+        <translation>按住时显示真实情况</translation>
+    </message>
+    <message>
+        <source>While you see as a node, shows the whole cluster.</source>
+        <translation>在节点视角下显示整个集群。</translation>
+    </message>
+    <message>
+        <source>You already see the whole cluster.</source>
+        <translation>现在显示的已经是整个集群。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7074,10 +7098,6 @@ The file may have been moved or changed since the import.</source>
         <translation>播放修复过程</translation>
     </message>
     <message>
-        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
-        <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，Q 开关“考考我”，1 到 9 选择节点。</translation>
-    </message>
-    <message>
         <source>Answer the question first, so that Why does not give it away.</source>
         <translation>请先回答问题，以免“为什么”透露答案。</translation>
     </message>
@@ -7228,6 +7248,38 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>You have reached the end of the path. Repeat any marked lessons, or choose a chapter below.</source>
         <translation>你已走完这条路线。可以复习标出的课程，或在下面选择一章。</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node. S sees as that node.</source>
+        <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，Q 开关“考考我”，1 到 9 选择节点。S 切换到该节点的视角。</translation>
+    </message>
+    <message>
+        <source>See as %1</source>
+        <translation>以 %1 的视角查看</translation>
+    </message>
+    <message>
+        <source>See the whole cluster</source>
+        <translation>查看整个集群</translation>
+    </message>
+    <message>
+        <source>Hold %1 for the truth. Esc returns.</source>
+        <translation>按住 %1 看真实情况，Esc 返回。</translation>
+    </message>
+    <message>
+        <source>%1 has not started yet.</source>
+        <translation>%1 尚未启动。</translation>
+    </message>
+    <message>
+        <source>A mark inside a node is something that it knows.</source>
+        <translation>节点内的标记都是它自己知道的。</translation>
+    </message>
+    <message>
+        <source>Only you know this</source>
+        <translation>只有你知道</translation>
+    </message>
+    <message>
+        <source>Known only from messages</source>
+        <translation>仅从消息得知</translation>
     </message>
 </context>
 <context>
@@ -12543,6 +12595,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>Lines understood: %1 of %2. Format: %3, read by guessing.</source>
         <translation>已理解的行：%1 / %2。格式：%3，含义系猜测。</translation>
     </message>
+    <message>
+        <source>should name one node</source>
+        <translation>应指定一个节点</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15922,6 +15978,28 @@ index %1 and term %2</source>
         <source>requests hang</source>
         <translation>请求挂起</translation>
     </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <comment>a duration</comment>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>last: %1</source>
+        <comment>the name of a message</comment>
+        <translation>最近：%1</translation>
+    </message>
+    <message>
+        <source>nothing heard</source>
+        <translation>没有音讯</translation>
+    </message>
+    <message>
+        <source>on disk: term %1</source>
+        <translation>磁盘上：任期 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16166,24 +16244,12 @@ index %1 and term %2</source>
         <translation>它所在的分区一侧：%1（%2）。</translation>
     </message>
     <message>
-        <source>%1 has not answered.</source>
-        <translation>%1 尚未答复。</translation>
-    </message>
-    <message>
         <source>%1 said yes.</source>
         <translation>%1 已同意。</translation>
     </message>
     <message>
         <source>%1 said no.</source>
         <translation>%1 已拒绝。</translation>
-    </message>
-    <message>
-        <source>%1 said yes, but its reply has not arrived.</source>
-        <translation>%1 已同意，但响应尚未到达。</translation>
-    </message>
-    <message>
-        <source>%1 said no, but its reply has not arrived.</source>
-        <translation>%1 已拒绝，但响应尚未到达。</translation>
     </message>
     <message>
         <source>Your program is starting…</source>
@@ -16233,6 +16299,18 @@ index %1 and term %2</source>
     <message>
         <source>The latest requests of the clients, and their replies.</source>
         <translation>客户端最近的请求及其回复。</translation>
+    </message>
+    <message>
+        <source>Hold %1 for the truth. Esc returns.</source>
+        <translation>按住 %1 看真实情况，Esc 返回。</translation>
+    </message>
+    <message>
+        <source>No answer from %1 has arrived.</source>
+        <translation>尚未收到 %1 的答复。</translation>
+    </message>
+    <message>
+        <source>%1 cannot see whether it arrives.</source>
+        <translation>%1 看不到它是否到达。</translation>
     </message>
 </context>
 <context>
@@ -17199,6 +17277,10 @@ index %1 and term %2</source>
         <source>Its last entries are still on their way to its disk. Only what arrives there survives a restart.</source>
         <translation>它最后的条目还在写入磁盘的途中。只有到达磁盘的内容才能在重启后保留。</translation>
     </message>
+    <message>
+        <source>%1 has not started yet.</source>
+        <translation>%1 尚未启动。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>
@@ -17641,6 +17723,18 @@ index %1 and term %2</source>
     <message>
         <source>Entries not shown</source>
         <translation>未显示的条目</translation>
+    </message>
+    <message>
+        <source>Only you know this</source>
+        <translation>只有你知道</translation>
+    </message>
+    <message>
+        <source>Known only from messages</source>
+        <translation>仅从消息得知</translation>
+    </message>
+    <message>
+        <source>A mark inside a node is something that it knows.</source>
+        <translation>节点内的标记都是它自己知道的。</translation>
     </message>
 </context>
 <context>
@@ -22843,6 +22937,54 @@ since %2</source>
     <message>
         <source>not read yet</source>
         <translation>尚未读取</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Viewpoint</name>
+    <message>
+        <source>This run does not record what its nodes knew.</source>
+        <translation>这次运行没有记录各节点知道什么。</translation>
+    </message>
+    <message>
+        <source>This recording lacks messages that its nodes received. Merge the recordings of all nodes.</source>
+        <translation>这份记录缺少节点收到的部分消息。请合并所有节点的记录。</translation>
+    </message>
+    <message>
+        <source>%1 cannot see this.</source>
+        <translation>%1 看不到这些。</translation>
+    </message>
+    <message>
+        <source>What %1 knows</source>
+        <translation>%1 知道什么</translation>
+    </message>
+    <message>
+        <source>learned term %1 from %2</source>
+        <translation>从 %2 得知任期 %1</translation>
+    </message>
+    <message>
+        <source>%1 is down, and its disk does not say what %2 does.</source>
+        <translation>%1 已宕机，它的磁盘上没有 %2 的情况。</translation>
+    </message>
+    <message>
+        <source>%1 has heard nothing from %2 since it started.</source>
+        <translation>%1 启动以来没有收到过 %2 的消息。</translation>
+    </message>
+    <message>
+        <source>%1 last heard from %2 %3 ago:</source>
+        <comment>two nodes, a duration</comment>
+        <translation>%1 上次收到 %2 的消息是在 %3 前：</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 for the leader.</source>
+        <translation>%1 认为 %2 是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 keeps no record of what the log of %2 holds.</source>
+        <translation>%1 不知道 %2 的日志里有什么。</translation>
+    </message>
+    <message>
+        <source>%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.</source>
+        <translation>%2 已向 %1 确认，两者的日志直到索引 %3 都一致。其余部分未知。</translation>
     </message>
 </context>
 <context>

@@ -76,11 +76,12 @@ std::string document(const std::string& title, Value::Members data, const Option
     const QString style = text("page.css");
     const QString firstScript = text("start.js");
     QString script;
-    for (const char* name : {"film.js",    "scene.js",    "engine.js",    "placing.js",   "nodewords.js",
-                             "centers.js", "cards.js",    "picture.js",   "messages.js",  "panels.js",
-                             "logs.js",    "pacing.js",   "inspector.js", "commands.js",  "storage.js",
-                             "sharing.js", "exercise.js", "harm.js",      "challenge.js", "position.js",
-                             "quiz.js", "viewpoint.js",   "player.js",   "progress.js",  "contents.js",  "pages.js"})
+    for (const char* name :
+         {"film.js",      "scene.js",    "engine.js",   "placing.js",   "nodewords.js", "centers.js",
+          "cards.js",     "picture.js",  "messages.js", "panels.js",    "logs.js",      "pacing.js",
+          "inspector.js", "commands.js", "storage.js",  "sharing.js",   "exercise.js",  "harm.js",
+          "challenge.js", "position.js", "quiz.js",     "viewpoint.js", "player.js",    "progress.js",
+          "contents.js",  "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(

@@ -35,8 +35,8 @@ const Observed::Peer* Observed::peer(const NodeId& id) const
 void Fold::observePacket(NodeState& me, const PacketState& packet) const
 {
     Observed& observed = me.observed;
-    observed.packets.push_back(
-        {packet.id, packet.from, packet.to, packet.msg, m_state.t, std::nullopt, PacketPlace::Link, false, 0});
+    observed.packets.push_back({packet.id, packet.from, packet.to, packet.msg, m_state.t, std::nullopt,
+                                PacketPlace::Link, false, 0});
     if (observed.packets.size() > packetsPerVoter * (me.configuration.voters.size() + 2))
         observed.packets.pop_front();
     if (packet.from == me.id)

@@ -218,7 +218,8 @@ function askForCluster(ruleSets) {
 function append(player, subject) {
   const input = /** @type {HTMLInputElement} */ (byId("command"));
   const {exercise} = player.story;
-  if (player.give({...subject, do: "append", entries: [input.value]}) && !(exercise && exercise.keepsEntry))
+  const node = subject && subject.node || player.viewpoint.chosen || undefined;
+  if (player.give({node, do: "append", entries: [input.value]}) && !(exercise && exercise.keepsEntry))
     input.value = input.value.replace(/^(set \S+ )(\d{1,9})$/, (_, start, value) => start + (Number(value) + 1));
 }
 

@@ -236,6 +236,7 @@ Layout TimelineView::layoutNow() const
     Layout bare; // The rest knows more than a node, and it knows the future.
     bare.frame = layout.frame;
     bare.ticks = std::move(layout.ticks);
+    bare.tick = layout.tick;
     return bare;
 }
 

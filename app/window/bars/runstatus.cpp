@@ -38,7 +38,8 @@ RunStatus::RunStatus(const ui::Session& session, ui::ThemeManager& themes, QWidg
         row->addWidget(figure->box);
     }
     connect(m_commit, &CommitButton::clicked, this, [this] { Q_EMIT whyWanted(Topic::Committing); });
-    for (const auto signal : {&ui::Session::opened, &ui::Session::refreshed, &ui::Session::transportChanged, &ui::Session::viewpointChanged})
+    for (const auto signal : {&ui::Session::opened, &ui::Session::refreshed, &ui::Session::transportChanged,
+                              &ui::Session::viewpointChanged})
         connect(&session, signal, this, &RunStatus::refresh);
     connect(&themes, &ui::ThemeManager::changed, this, &RunStatus::applyTheme);
     applyTheme();
@@ -102,7 +103,8 @@ void RunStatus::refresh()
     };
     setFigure(m_term, tr("TERM"), orUnknown(state.highestTerm), theme.color(ColorRole::Text));
     setFigure(m_committed, tr("COMMITTED"), orUnknown(state.highestCommit), theme.color(ColorRole::Text));
-    const ShownVerdict verdict = state.viewpoint.isEmpty() ? verdictOf(m_session)
+    const ShownVerdict verdict = state.viewpoint.isEmpty()
+        ? verdictOf(m_session)
         : ShownVerdict{.text = QStringLiteral("–"), .hint = ui::scene::aboutCover(state.viewpoint)};
     setFigure(m_safety, tr("SAFETY"), verdict.text, theme.color(verdict.color));
     // Every verdict has the same room, so that none moves the toolbar. A long one gets a smaller type.

@@ -71,6 +71,7 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     connect(m_find, &QToolButton::clicked, &actions, [&actions] { actions.trigger(QStringLiteral("view.palette")); });
     connect(&m_session, &ui::Session::refreshed, this, &TopBar::refresh);
     connect(&m_session, &ui::Session::transportChanged, this, &TopBar::refresh);
+    connect(&m_session, &ui::Session::viewpointChanged, this, &TopBar::followViewpoint);
     connect(&m_session, &ui::Session::opened, this, [this] {
         m_mode->clear();
         refreshNodes();
@@ -117,6 +118,14 @@ void TopBar::refreshNodes()
     for (const raft::trace::NodeState& node : m_session.state().nodes)
         m_target->addItem(tr("to %1").arg(ui::text::of(node.id)), QString(ui::text::of(node.id)));
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
+}
+
+// A request to another node would not be seen. The questions of Ask me come and go too often to choose the target.
+void TopBar::followViewpoint()
+{
+    const bool isPeeking = m_session.hasChosenViewpoint() && m_session.viewpoint().isEmpty();
+    if (!isPeeking && !m_session.hasStops())
+        m_target->setCurrentIndex(std::max(0, m_target->findData(QString(ui::text::of(m_session.viewpoint())))));
 }
 
 void TopBar::refresh()

@@ -52,6 +52,7 @@ private:
     static constexpr int mostFolded = 11;
 
     void refreshNodes();
+    void followViewpoint();
     void refreshMode();
     void retranslate();
     void dress();

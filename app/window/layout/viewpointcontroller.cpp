@@ -47,8 +47,8 @@ protected:
     bool eventFilter(QObject* /*watched*/, QEvent* event) override
     {
         using enum QEvent::Type;
-        if (const QEvent::Type type = event->type();
-            type == Move || type == Resize || type == ShowToParent || type == HideToParent || type == LanguageChange)
+        if (const QEvent::Type type = event->type(); type == Move || type == Resize || type == ShowToParent
+            || type == HideToParent || type == LanguageChange)
             follow();
         return false;
     }
@@ -77,7 +77,8 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
     ui::Session& session = context.session;
     for (const Panels::Panel& panel : context.panels.all()) {
         // These show the node alone, or only what the user sets. Any other panel is covered.
-        constexpr std::array<std::string_view, 7> open{"logs", "legend", "task", "time", "faults", "rules", "tuning"};
+        constexpr std::array<std::string_view, 7> open{"logs",   "legend", "task",  "time",
+                                                       "faults", "rules",  "tuning"};
         const bool staysOpen = std::ranges::count(open, panel.spec.id) > 0;
         if (QWidget* covered = staysOpen ? panel.spec.footer : panel.dock->widget())
             new ViewpointCover(session, *covered);
@@ -116,7 +117,8 @@ void ViewpointController::listenWhileChosen()
 bool ViewpointController::takesEscape(const QObject* watched) const
 {
     const auto* widget = qobject_cast<const QWidget*>(watched);
-    if (widget == nullptr || widget->testAttribute(Qt::WA_InputMethodEnabled) || ui::CommandPalette::owns(widget))
+    if (widget == nullptr || widget->testAttribute(Qt::WA_InputMethodEnabled)
+        || ui::CommandPalette::owns(widget))
         return false;
     const QWidget* top = widget->window();
     return top == &m_context.window
@@ -133,7 +135,8 @@ bool ViewpointController::eventFilter(QObject* watched, QEvent* event)
     const auto& key = static_cast<const QKeyEvent&>(*event);
     if (type == QEvent::KeyRelease) {
         const auto isThisKey = [&key](const QKeySequence& keys) { return keys[0].key() == key.key(); };
-        if (!key.isAutoRepeat() && std::ranges::any_of(m_context.actions.shortcuts(QLatin1String(truthAction)), isThisKey))
+        if (!key.isAutoRepeat()
+            && std::ranges::any_of(m_context.actions.shortcuts(QLatin1String(truthAction)), isThisKey))
             m_context.session.setPeeking(false);
         return false;
     }

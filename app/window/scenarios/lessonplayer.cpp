@@ -184,7 +184,8 @@ void LessonPlayer::showViewpoint()
         return;
     const int ahead = position.caption + (position.hasLeftCaption ? 1 : 0);
     const bool isTold = m_teller.isOn() && ahead >= 0 && ahead < m_teller.story().words;
-    const raft::NodeId wanted = isTold ? m_teller.player()->moments()[static_cast<std::size_t>(ahead)].seeAs : raft::NodeId();
+    const raft::NodeId wanted =
+        isTold ? m_teller.player()->moments()[static_cast<std::size_t>(ahead)].seeAs : raft::NodeId();
     if (std::exchange(m_seenAs, wanted) != wanted)
         m_context.session.seeAs(wanted);
 }
@@ -278,7 +279,8 @@ void LessonPlayer::showStep()
         return m_panel->setStep({}, {}, false);
     const ui::StepStory story = session.tell(*step);
     const raft::Time time = session.index().events().timeOf(step->last);
-    const bool hasPassed = session.viewpoint().isEmpty() && ui::RunSteps(session.index()).at(session.state().n) != step;
+    const bool hasPassed =
+        session.viewpoint().isEmpty() && ui::RunSteps(session.index()).at(session.state().n) != step;
     m_panel->setStep(ui::text::clock(time) + " · " + story.sentence, story.reasons,
                      moment() == nullptr || moment()->n != session.state().n,
                      hasPassed ? std::optional(time) : std::nullopt);

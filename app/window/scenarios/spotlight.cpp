@@ -166,7 +166,8 @@ void Spotlight::showIn(const WindowContext& context) const
         return context.picture.setRetouch({}, {});
     context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
                                [*this, &context](QPainter& painter, const Picture& picture) {
-                                   draw(painter, picture, context.session.shownState(), context.themes.theme());
+                                   draw(painter, picture, context.session.shownState(),
+                                        context.themes.theme());
                                });
 }
 

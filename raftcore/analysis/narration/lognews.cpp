@@ -73,7 +73,8 @@ LogNews NewsReader::at(const raft::trace::TraceStore& trace, const raft::trace::
         std::max(overwriteStays, raft::Duration(static_cast<std::int64_t>(2e6 * rate)));
     // What a node knows must not depend on how busy the others are.
     const bool isBounded = state.viewpoint.isEmpty() && n > maxNewsEvents;
-    const std::uint64_t first = std::max(trace.firstAtOrAfter(playhead - stay), isBounded ? n - maxNewsEvents : 1);
+    const std::uint64_t first =
+        std::max(trace.firstAtOrAfter(playhead - stay), isBounded ? n - maxNewsEvents : 1);
     if (first < m_first || first > m_last + 1 || n < m_last) {
         *this = {};
         m_first = first;

@@ -39,8 +39,8 @@ class NewsReader {
 public:
     // The news of that state. `rate` is the speed at which the run is played, or 0 for a still. Commits are marked
     // only in slow motion, and nothing is marked in fast motion. A node's viewpoint has only that node's news.
-    LogNews at(const raft::trace::TraceStore& trace, const raft::trace::ClusterState& state, raft::Time playhead,
-               double rate);
+    LogNews at(const raft::trace::TraceStore& trace, const raft::trace::ClusterState& state,
+               raft::Time playhead, double rate);
 
 private:
     template <class News>

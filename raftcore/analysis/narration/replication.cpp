@@ -136,9 +136,8 @@ Overlays recentOverlays(const ClusterState& state, const raft::trace::Header& he
         if (request == nullptr || sender == nullptr)
             continue;
         Overlay overlay = overlayOfHandled(*ended, state, header);
-        const bool isNews = state.isHearsay(sender->id)
-            ? !request->entries.empty()
-            : !sender->progress.empty()
+        const bool isNews = state.isHearsay(sender->id) ? !request->entries.empty()
+                                                        : !sender->progress.empty()
                 && matchIndexOf(*sender, to) < request->prevLogIndex + request->entries.size();
         if (overlay.verdict == Overlay::Verdict::Mismatch
             || (overlay.verdict == Overlay::Verdict::Match && isNews))

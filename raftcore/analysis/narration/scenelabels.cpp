@@ -340,7 +340,8 @@ private:
                 && ended.packet.msg && !isRoutine(*ended.packet.msg))
                 namePacket(ended.packet.id, lossWords(*ended.lost));
             // From a node's viewpoint, a packet is seen only once it has arrived.
-            if (namesFlying && !m_state.viewpoint.isEmpty() && ended.endedAt + m_viewing.fade > m_viewing.playhead)
+            if (namesFlying && !m_state.viewpoint.isEmpty()
+                && ended.endedAt + m_viewing.fade > m_viewing.playhead)
                 nameFlying(ended.packet);
         }
     }

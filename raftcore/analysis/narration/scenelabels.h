@@ -39,12 +39,12 @@ struct Viewing {
     raft::Duration usualDelay{};                 // between data centers that have no delay of their own
     bool roles = true;                           // the trace knows who is a follower
     bool votes = true;                           // the trace knows every vote, so a candidate has a tally
-    bool faults = true;   // the trace knows its faults, so a leader without a majority is marked
-    bool progress = true; // the trace knows what a leader knows of its followers
-    bool client = false;  // the clients' card is wanted
-    Text rulesOff;        // those that Raft needs
-    Text remark;          // about other rules and settings
-    Text wayBack;         // from a node's viewpoint: "Esc returns"
+    bool faults = true;    // the trace knows its faults, so a leader without a majority is marked
+    bool progress = true;  // the trace knows what a leader knows of its followers
+    bool client = false;   // the clients' card is wanted
+    Text rulesOff;         // those that Raft needs
+    Text remark;           // about other rules and settings
+    Text wayBack;          // from a node's viewpoint: "Esc returns"
     bool isAsking = false; // Ask me is on, so no label tells how another node has decided or will decide.
 };
 

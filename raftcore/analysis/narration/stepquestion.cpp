@@ -169,12 +169,12 @@ private:
         offer(tr("Yes"), Topic::UpToDate, vote->granted);
         offerRefusal(tr("No: the term is old"), Topic::OldTerm, !vote->granted, isOld,
                      request.term != m_node.currentTerm);
-        offerRefusal(tr("No: it has already voted"), Topic::OneVote, !vote->granted,
-                     isOld && m_node.votedFor, m_node.votedFor.has_value());
+        offerRefusal(tr("No: it has already voted"), Topic::OneVote, !vote->granted, isOld && m_node.votedFor,
+                     m_node.votedFor.has_value());
         offerRefusal(tr("No: its own log is more up-to-date"), Topic::UpToDate, !vote->granted,
                      std::pair(m_node.log.lastTerm(), last)
                          > std::pair(request.lastLogTerm, request.lastLogIndex),
- !last.isZero());
+                     !last.isZero());
     }
 
     void ask(const raft::AppendEntries& request)
@@ -207,7 +207,8 @@ private:
         offerLogs(request.prevLogIndex, entries, !isRejected);
         const auto differs = [this](raft::Term term) { return term != m_node.currentTerm; };
         offerRefusal(tr("No: the term is old"), Topic::OldTerm, isRejected, isOld,
-                     differs(request.term) || differs(request.prevLogTerm) || std::ranges::any_of(entries, differs));
+                     differs(request.term) || differs(request.prevLogTerm)
+                         || std::ranges::any_of(entries, differs));
         offerRefusal(tr("No: the logs do not match"), Topic::Consistency, isRejected, !matches);
     }
 
@@ -302,8 +303,7 @@ private:
         if (m_question.answers.empty() && reply.matchIndex >= before->next && canShow(reply.matchIndex)
             && !m_step.rules.isOn(Rule::Pipelining)
             && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex)) {
-            askNextIndex(situation, words, reply.matchIndex,
-                         {reply.matchIndex, before->next.next()});
+            askNextIndex(situation, words, reply.matchIndex, {reply.matchIndex, before->next.next()});
             m_remark = tr("nextIndex is the index after matchIndex.");
         }
     }

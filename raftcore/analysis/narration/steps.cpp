@@ -13,7 +13,8 @@ template <class... Body>
 raft::index::EventSet eventsAt(const raft::index::RunIndex& run, const raft::NodeId& node)
 {
     const auto& rows = run.timeline().nodes();
-    const auto row = static_cast<std::size_t>(std::ranges::find(rows, node, &raft::index::NodeLife::id) - rows.begin());
+    const auto row =
+        static_cast<std::size_t>(std::ranges::find(rows, node, &raft::index::NodeLife::id) - rows.begin());
     return {run.events(), [row](const raft::index::EventClass& event) {
                 return event.row == row && event.label.step != StepPart::None && event.is<Body...>();
             }};
@@ -53,8 +54,8 @@ using namespace raft::trace;
 
 NodeSteps::NodeSteps(const index::RunIndex& run, const NodeId& node)
     : m_steps(run)
-    , m_own(eventsAt<PacketDelivered, PacketSent, TimerFired, WriteDurable, Requested, Responded, Started, Stopped,
-                     TermChanged, RoleChanged, EntryAppended, CommitAdvanced>(run, node))
+    , m_own(eventsAt<PacketDelivered, PacketSent, TimerFired, WriteDurable, Requested, Responded, Started,
+                     Stopped, TermChanged, RoleChanged, EntryAppended, CommitAdvanced>(run, node))
     , m_news(eventsAt<Started, Stopped, TermChanged, RoleChanged, VoteDecided, EntryAppended, LogTruncated,
                       CommitAdvanced, Requested, Responded>(run, node))
     , m_turns(eventsAt<Started, Stopped, TermChanged, RoleChanged>(run, node))

@@ -39,9 +39,15 @@ public:
     // The node's latest step up to event n, as far as it has come by then.
     [[nodiscard]] std::optional<StepSpan> at(std::uint64_t n) const { return around(m_own.before(n + 1), n); }
     // The latest in which its term, role, vote or log changed, or a client came or went. Heartbeats are no news.
-    [[nodiscard]] std::optional<StepSpan> newsAt(std::uint64_t n) const { return around(m_news.before(n + 1), n); }
+    [[nodiscard]] std::optional<StepSpan> newsAt(std::uint64_t n) const
+    {
+        return around(m_news.before(n + 1), n);
+    }
     // The latest in which it started or stopped, or changed its term or role.
-    [[nodiscard]] std::optional<StepSpan> turnAt(std::uint64_t n) const { return around(m_turns.before(n + 1), n); }
+    [[nodiscard]] std::optional<StepSpan> turnAt(std::uint64_t n) const
+    {
+        return around(m_turns.before(n + 1), n);
+    }
     [[nodiscard]] const raft::index::EventSet& events() const { return m_own; }
 
 private:

@@ -29,7 +29,8 @@ public:
         , m_narrator(narratorFor(store, run))
     {
         store.forEach(step.first, step.last, [this](const Event& event) {
-            if ((m_events.empty() || !is<Loaded>(event)) && isSeen(event)) // A start can load a million entries.
+            if ((m_events.empty() || !is<Loaded>(event))
+                && isSeen(event)) // A start can load a million entries.
                 m_events.push_back(event);
             return true;
         });
@@ -71,8 +72,8 @@ private:
     {
         return m_viewpoint.isEmpty()
             || (event.node == m_viewpoint
-                && !is<PacketLost, PacketDue, PacketDuplicated, CommandGiven, AdminGiven, FaultBegan, FaultHealed,
-                       DiskChanged, Violated, Noted>(event));
+                && !is<PacketLost, PacketDue, PacketDuplicated, CommandGiven, AdminGiven, FaultBegan,
+                       FaultHealed, DiskChanged, Violated, Noted>(event));
     }
     template <class... Body>
     [[nodiscard]] const Event* find() const
@@ -275,7 +276,8 @@ private:
     {
         if (const auto* delivered = std::get_if<PacketDelivered>(&first().body)) {
             m_input = {delivered->from, packet(delivered->id).msg};
-            const Text words = delivered->id.copies > 0 && m_viewpoint.isEmpty() ? tr("receives %1 from %2 as a duplicate")
+            const Text words = delivered->id.copies > 0 && m_viewpoint.isEmpty()
+                ? tr("receives %1 from %2 as a duplicate")
                 : m_input.msg && repeatsLoss(*m_input.msg, m_node->id) ? tr("receives %1, resent by %2")
                                                                        : tr("receives %1 from %2");
             m_clauses.push_back(words.arg(nounOfInput(), text::of(delivered->from)));

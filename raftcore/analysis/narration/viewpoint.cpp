@@ -97,11 +97,12 @@ Text obstacleToViewpoints(const raft::trace::Header& header)
         return ViewpointTr::tr("This run does not record what its nodes knew.");
     return header.knows(Known::Messages)
         ? Text()
-        : ViewpointTr::tr("This recording lacks messages that its nodes received. Merge the recordings of all nodes.");
+        : ViewpointTr::tr(
+              "This recording lacks messages that its nodes received. Merge the recordings of all nodes.");
 }
 
-ClusterState stateKnownFrom(const Viewpoint& viewpoint, const ClusterState& truth, const raft::trace::Header& header,
-                            raft::Time playhead, raft::Duration stay)
+ClusterState stateKnownFrom(const Viewpoint& viewpoint, const ClusterState& truth,
+                            const raft::trace::Header& header, raft::Time playhead, raft::Duration stay)
 {
     const NodeState* found = truth.node(viewpoint.node);
     const NodeState own = found != nullptr ? withArrivedVotes(*found) : blankNode(viewpoint.node);
@@ -130,9 +131,9 @@ ClusterState stateKnownFrom(const Viewpoint& viewpoint, const ClusterState& trut
     const raft::Duration flight = usualFlightOf(header);
     addPackets(known, own, flight, stay);
     if (!sender.isEmpty())
-        known.inFlight.emplace(arriving->first,
-                               PacketState{arriving->first, sender, own.id, arriving->second.msg, playhead - flight,
-                                           playhead});
+        known.inFlight.emplace(
+            arriving->first,
+            PacketState{arriving->first, sender, own.id, arriving->second.msg, playhead - flight, playhead});
     for (const raft::trace::ClientRequestView& asked : own.observed.requests) {
         raft::trace::ClientView& client = known.clients.emplace_back();
         client.id = asked.request.client;
@@ -161,7 +162,8 @@ Text viewpointNotice(const ClusterState& state, const Text& wayBack)
 
 Text termNews(const NodeState& own)
 {
-    return ViewpointTr::tr("learned term %1 from %2").arg(text::of(own.currentTerm), text::of(own.observed.termFrom));
+    return ViewpointTr::tr("learned term %1 from %2")
+        .arg(text::of(own.currentTerm), text::of(own.observed.termFrom));
 }
 
 Text aboutHearsay(const NodeState& node, const ClusterState& state)
@@ -186,8 +188,10 @@ Text aboutKnownLog(const NodeState& node, const ClusterState& state)
 {
     const Text self = text::of(state.viewpoint);
     if (node.log.lastIndex().isZero())
-        return ViewpointTr::tr("%1 keeps no record of what the log of %2 holds.").arg(self, text::of(node.id));
-    return ViewpointTr::tr("%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.")
+        return ViewpointTr::tr("%1 keeps no record of what the log of %2 holds.")
+            .arg(self, text::of(node.id));
+    return ViewpointTr::tr(
+               "%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.")
         .arg(self, text::of(node.id), text::of(node.log.lastIndex()));
 }
 

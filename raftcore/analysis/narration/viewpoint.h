@@ -9,7 +9,7 @@
 namespace ui::scene {
 
 struct Viewpoint {
-    raft::NodeId node{}; // empty for the truth
+    raft::NodeId node{};       // empty for the truth
     raft::PacketId arriving{}; // If there is such a packet, Ask me asks what the node will do with it.
     friend bool operator==(const Viewpoint&, const Viewpoint&) = default;
 };

@@ -212,7 +212,8 @@ public:
         m_state = known;
         m_shortestAge = ui::scene::shortestAgeOf(viewing);
         followAll();
-        std::map<NodeId, trace::PacketState> arrivals; // The latest on each link glides the last part of its way.
+        std::map<NodeId, trace::PacketState>
+            arrivals; // The latest on each link glides the last part of its way.
         for (const trace::EndedPacket& ended : known.ended) {
             if (m_now >= ended.endedAt + viewing.fade)
                 continue;
@@ -231,7 +232,8 @@ public:
             m_nodes[node].overwrites.add(0, row);
         }
         for (const NodeState& node : known.nodes)
-            m_nodes[node.id].changedFrom = Index(node.log.lastIndex().value() - std::min(node.log.lastIndex().value(), mostShownEntries));
+            m_nodes[node.id].changedFrom = Index(node.log.lastIndex().value()
+                                                 - std::min(node.log.lastIndex().value(), mostShownEntries));
         shoot();
         return piece(m_now);
     }
@@ -521,8 +523,8 @@ private:
 
     void shootNode(const NodeState& node, NodeTracks& tracks)
     {
-        const bool lacksMajority =
-            node.up && node.role == Role::Leader && knows(Known::Rules) && m_state.viewpoint.isEmpty() && !index::canCommit(m_state, node);
+        const bool lacksMajority = node.up && node.role == Role::Leader && knows(Known::Rules)
+            && m_state.viewpoint.isEmpty() && !index::canCommit(m_state, node);
         const ui::scene::NodeLabel label =
             ui::scene::labelOf(node, m_state, {knows(Known::Roles), lacksMajority, m_shortestAge});
         Text look = !node.up                                      ? "down"
@@ -548,7 +550,7 @@ private:
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
              textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
              m_hasScenes ? textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))) : 0,
- textOf(label.remark)});
+             textOf(label.remark)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -730,10 +732,12 @@ const index::RunIndex& Camera::indexOfRun()
     return m_impl->indexOfRun();
 }
 
-Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing)
+Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
+              const ui::scene::Viewing& viewing)
 {
-    return Value::object({{"film", Camera::Impl(run, Camera::Scenes::Asked, known.t, {}).takeStill(known, viewing)},
-                          {"scene", partsOfScene(known, viewing)}});
+    return Value::object(
+        {{"film", Camera::Impl(run, Camera::Scenes::Asked, known.t, {}).takeStill(known, viewing)},
+         {"scene", partsOfScene(known, viewing)}});
 }
 
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

@@ -49,13 +49,15 @@ public:
     const index::RunIndex& indexOfRun(); // of all its events so far
 
 private:
-    friend Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing);
+    friend Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
+                         const ui::scene::Viewing& viewing);
     class Impl;
     std::unique_ptr<Impl> m_impl;
 };
 
 // What one node knows, from scene::stateKnownFrom(): a film of one frame, and its scene.
-Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known, const ui::scene::Viewing& viewing);
+Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
+              const ui::scene::Viewing& viewing);
 
 // A range that is too long is refused, and the error names one that fits.
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

@@ -143,8 +143,9 @@ private:
         const scenario::Moment& before = *std::prev(&moment);
         const bool isGuided =
             std::ranges::any_of(m_staged.moments, [](const auto& each) { return each.show.has_value(); });
-        for (const ui::WayLeg& leg : ui::wayBetween({before.n, before.at}, {moment.n, moment.at},
-                                                    *m_staged.lab->trace(), m_index, !isGuided && moment.seeAs.isEmpty()))
+        for (const ui::WayLeg& leg :
+             ui::wayBetween({before.n, before.at}, {moment.n, moment.at}, *m_staged.lab->trace(), m_index,
+                            !isGuided && moment.seeAs.isEmpty()))
             legs.emplace_back(
                 Values{leg.to.event, leg.to.time, leg.travel.count(), leg.rest.count(), leg.isTold ? 1 : 0});
         return legs;
@@ -155,7 +156,8 @@ private:
     {
         const trace::TraceStore& run = *m_staged.lab->trace();
         const trace::ClusterState known = ui::scene::stateKnownFrom(
-            {moment.seeAs}, trace::History(m_staged.lab->trace()).stateAfter(moment.n), run.header(), moment.at);
+            {moment.seeAs}, trace::History(m_staged.lab->trace()).stateAfter(moment.n), run.header(),
+            moment.at);
         return stillOf(run, known, viewingOf(known, run.header(), moment.at));
     }
 

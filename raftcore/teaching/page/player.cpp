@@ -401,7 +401,8 @@ private:
             return focus;
         if (request.number("isTold") != 0) {
             const index::RunIndex& index = m_camera->indexOfRun();
-            const auto step = state.viewpoint.isEmpty() ? ui::RunSteps(index).at(state.n) : ui::NodeSteps(index, state.viewpoint).at(state.n);
+            const auto step = state.viewpoint.isEmpty() ? ui::RunSteps(index).at(state.n)
+                                                        : ui::NodeSteps(index, state.viewpoint).at(state.n);
             trace::Event first;
             if (step && events().read(step->first, first))
                 return ui::scene::focusOnEvent(first, state, Focus::Source::Sentence);
@@ -433,7 +434,8 @@ private:
     Value still(const Request& request)
     {
         const ui::scene::Viewpoint from{request.viewpoint(), packetOfNumber(request.number("arriving"))};
-        const trace::ClusterState known = ui::scene::stateKnownFrom(from, stateAt(request), events().header(), request.time());
+        const trace::ClusterState known =
+            ui::scene::stateKnownFrom(from, stateAt(request), events().header(), request.time());
         ui::scene::Viewing viewing = viewingFor(request, known);
         viewing.wayBack = request.text("wayBack");
         return stillOf(events(), known, viewing);
@@ -448,15 +450,20 @@ private:
         const std::string which = request.text("which");
         std::optional<ui::StepSpan> step = which == "news" ? steps.newsAt(n) : steps.at(n);
         if (which == "next")
-            step = steps.events().after(n) != 0 ? ui::RunSteps(index).at(steps.events().after(n)) : std::nullopt;
+            step =
+                steps.events().after(n) != 0 ? ui::RunSteps(index).at(steps.events().after(n)) : std::nullopt;
         else if (which == "previous" && step)
             step = steps.at(step->first - 1);
         if (!step)
             return {};
         if (m_toldStep.first != std::pair(request.viewpoint(), step->last)) {
-            const ui::StepStory story = ui::tellStep(*step, m_history->sibling().stateAfter(step->first - 1), events(), index, request.viewpoint());
+            const ui::StepStory story = ui::tellStep(*step, m_history->sibling().stateAfter(step->first - 1),
+                                                     events(), index, request.viewpoint());
             m_toldStep = {{request.viewpoint(), step->last},
-                          Value::object({{"event", step->last}, {"time", index.events().timeOf(step->last)}, {"sentence", story.sentence}, {"reasons", story.reasons}})};
+                          Value::object({{"event", step->last},
+                                         {"time", index.events().timeOf(step->last)},
+                                         {"sentence", story.sentence},
+                                         {"reasons", story.reasons}})};
         }
         return m_toldStep.second;
     }

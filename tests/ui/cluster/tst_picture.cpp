@@ -573,8 +573,8 @@ private Q_SLOTS:
         QVERIFY(build(state, lookAt({720, 540})).node(NodeId("S3"))->voter);
         state.nodes[2].configuration = {}; // it has heard of none yet
         const Picture picture = build(state, lookAt({720, 540}));
-        QVERIFY(picture.node(NodeId("S3"))->member && !picture.node(NodeId("S3"))->voter);
-        QVERIFY(!picture.node(NodeId("S4"))->member);
+        QVERIFY(!picture.node(NodeId("S3"))->voter && !picture.node(NodeId("S4"))->voter);
+        QCOMPARE(QString(picture.node(NodeId("S4"))->words.status), "not a member");
     }
 
     void whatIsUnderThePointerIsFound()

@@ -77,10 +77,13 @@ std::vector<std::pair<Time, std::string>> inputsOf(const NodeId& node, const tra
         if (event.node != node)
             return true;
         if (const auto* packet = std::get_if<trace::PacketDelivered>(&event.body))
-            inputs.emplace_back(event.t, packet->from.toString() + ui::Narrator::message(sent.at(packet->id.number)).toStdString());
+            inputs.emplace_back(event.t,
+                                packet->from.toString()
+                                    + ui::Narrator::message(sent.at(packet->id.number)).toStdString());
         else if (const auto* request = std::get_if<trace::Requested>(&event.body))
             inputs.emplace_back(event.t, request->client + std::to_string(request->serial));
-        else if (std::holds_alternative<trace::TimerFired>(event.body) || std::holds_alternative<trace::WriteDurable>(event.body))
+        else if (std::holds_alternative<trace::TimerFired>(event.body)
+                 || std::holds_alternative<trace::WriteDurable>(event.body))
             inputs.emplace_back(event.t, std::to_string(event.body.index()));
         return true;
     });
@@ -155,16 +158,21 @@ class ViewpointTest : public QObject {
         Views right(other, node, rate);
         constexpr int instants = 8;
         for (int i = 0; i < instants; ++i) {
-            const Time time = from + (until - from) * i * i / (instants * instants); // Most happens at the beginning.
+            const Time time =
+                from + (until - from) * i * i / (instants * instants); // Most happens at the beginning.
             const auto [a, b] = std::pair(left.pixelsAt(time), right.pixelsAt(time));
             for (std::size_t view = 0; view < a.size(); ++view) {
-                const QString what = QStringLiteral("view %1 of %2 leaks at %3 us").arg(view).arg(QString::fromStdString(node.toString())).arg(time.count());
+                const QString what = QStringLiteral("view %1 of %2 leaks at %3 us")
+                                         .arg(view)
+                                         .arg(QString::fromStdString(node.toString()))
+                                         .arg(time.count());
                 [&] { QVERIFY2(a[view] == b[view], qPrintable(what)); }();
             }
         }
         left.session.setPeeking(true);
         right.session.setPeeking(true);
-        return left.pixelsAt(until - 1us)[0] != right.pixelsAt(until - 1us)[0] && until > from + 100ms ? 1 : 0;
+        return left.pixelsAt(until - 1us)[0] != right.pixelsAt(until - 1us)[0] && until > from + 100ms ? 1
+                                                                                                       : 0;
     }
 
 private Q_SLOTS:
@@ -183,7 +191,8 @@ private Q_SLOTS:
             QVERIFY(labs[1]->give(command::Inflict{fault::Partition{"free", {{leader}, nodesBut(leader)}}}));
             for (const auto& lab : labs)
                 lab->runUntil(from + 600ms);
-            compared += compare(nodesBut(leader)[seed % 4], labs[0]->trace(), labs[1]->trace(), from, 1.0 / 25);
+            compared +=
+                compare(nodesBut(leader)[seed % 4], labs[0]->trace(), labs[1]->trace(), from, 1.0 / 25);
         }
         QCOMPARE(compared, 4);
     }
@@ -209,7 +218,8 @@ private Q_SLOTS:
                     (void)lab->give(unseenCommand(node, random));
                 }
             }
-            compared += static_cast<std::uint64_t>(compare(node, labs[0]->trace(), labs[1]->trace(), from, seed % 7 < 5 ? 1.0 / 25 : 1.0));
+            compared += static_cast<std::uint64_t>(
+                compare(node, labs[0]->trace(), labs[1]->trace(), from, seed % 7 < 5 ? 1.0 / 25 : 1.0));
         }
         QVERIFY2(2 * compared > seeds, qPrintable(QString::number(compared)));
     }
@@ -235,7 +245,9 @@ private Q_SLOTS:
         QVERIFY(before.node(old)->role == Role::Leader && before.node(old)->words.remark.isEmpty());
         for (const NodeId& other : nodesBut(old)) {
             QVERIFY(before.node(other)->isOutline && before.node(other)->term == Term(1));
-            QVERIFY(QRegularExpression("^(9.0 ms|1(\\..)? s) ago$").match(QString(before.node(other)->words.ballot).simplified()).hasMatch());
+            QVERIFY(QRegularExpression("^(9.0 ms|1(\\..)? s) ago$")
+                        .match(QString(before.node(other)->words.ballot).simplified())
+                        .hasMatch());
             QCOMPARE(views.session.shownState().node(other)->log.lastIndex(), Index(2));
         }
         QVERIFY(QString(views.at(learned).node(old)->note).startsWith("learned term 2 from S"));
@@ -257,13 +269,15 @@ private Q_SLOTS:
         QVERIFY(lab->give(command::TimeOutNode{candidate}));
         lab->runUntil(lab->now() + 60ms);
         const Time asked = lab->now();
-        QVERIFY(stateOf(*lab).node(voter)->votedFor == candidate && lab->give(command::HoldLink{voter, candidate, false}));
+        QVERIFY(stateOf(*lab).node(voter)->votedFor == candidate
+                && lab->give(command::HoldLink{voter, candidate, false}));
         lab->runUntil(asked + 200ms);
         for (const NodeId& viewpoint : {candidate, NodeId()}) {
             Views views(lab->trace(), viewpoint);
             const auto answersAt = [&](Time time) {
-                return std::ranges::count_if(views.at(time).node(candidate)->votes,
-                                             [](const auto& vote) { return vote.standing != trace::VoteStanding::Unknown; });
+                return std::ranges::count_if(views.at(time).node(candidate)->votes, [](const auto& vote) {
+                    return vote.standing != trace::VoteStanding::Unknown;
+                });
             };
             QCOMPARE(answersAt(asked - 1us), 0);
             QCOMPARE(answersAt(asked + 40ms), 1);
@@ -278,7 +292,8 @@ private Q_SLOTS:
         lab->runUntil(lab->now() + 1s);
         Views views(lab->trace(), node);
         const ui::picture::Picture picture = views.at(lab->now() - 100ms);
-        QCOMPARE(QString(picture.node(node)->words.ballot), QString::fromStdString("on disk: term 1\nvoted for " + node.toString()));
+        QCOMPARE(QString(picture.node(node)->words.ballot),
+                 QString::fromStdString("on disk: term 1\nvoted for " + node.toString()));
         QCOMPARE(views.session.shownState().node(node)->log.lastIndex(), Index(2));
         QVERIFY(picture.packets.empty());
         for (const NodeId& other : nodesBut(node))
@@ -298,7 +313,8 @@ private Q_SLOTS:
             options.to = 2s;
             options.size = {640, 360};
             options.script.seeAs = viewpoint;
-            return ui::exports::FilmScene(lab.trace(), {}, ui::Theme(ui::ThemeKind::Light, 0.8), options).at({1500ms});
+            return ui::exports::FilmScene(lab.trace(), {}, ui::Theme(ui::ThemeKind::Light, 0.8), options)
+                .at({1500ms});
         };
         QVERIFY(frameOf(*labs[0], node) == frameOf(*labs[1], node));
         QVERIFY(frameOf(*labs[0], {}) != frameOf(*labs[1], {}));

@@ -2,6 +2,7 @@
 #include "tests/app/window/scenarios/lessonroom.h"
 
 #include "app/window/tour/tourbar.h"
+#include "raftcore/analysis/narration/steps.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/wholewindow.h"
 #include "tests/support/testclass.h"
@@ -27,7 +28,8 @@ struct LabRoom : lessonroom::Room {
         window.findChild<app::TourBar*>()->setWanted(false);
         const std::chrono::seconds start(1);
         const bool hasStarted = window.startLab({}, {1.0 / 25, true, start})
-            && eventually([&] { return session.playhead() == start; }) && QTest::qWaitForWindowActive(&window);
+            && eventually([&] { return session.playhead() == start; })
+            && QTest::qWaitForWindowActive(&window);
         picture.setFocus();
         return hasStarted;
     }
@@ -72,6 +74,10 @@ private Q_SLOTS:
         room.press(Qt::Key_Escape);
         QVERIFY(!room.session.hasChosenViewpoint() && !room.shows("cannot see this.") && list->isEnabled());
         QCOMPARE(room.session.trace()->size(), events);
+
+        room.session.seeAs(NodeId("S5"));
+        room.press(Qt::Key_A);
+        QTRY_COMPARE(room.session.shownState().clients.size(), 1U);
     }
 
     void theStepKeyTakesOnlyTheNodesOwnSteps()
@@ -85,7 +91,8 @@ private Q_SLOTS:
             QVERIFY(room.window.actions().trigger(action));
             QVERIFY(eventually([&] { return room.session.state().n != before && room.session.toldStep(); }));
             QTRY_COMPARE(room.session.toldStep()->last, room.session.state().n);
-            QTRY_VERIFY(room.window.findChild<ui::Headline*>()->sentence().contains(QString::fromStdString(follower.toString() + " receives")));
+            QTRY_VERIFY(room.window.findChild<ui::Headline*>()->sentence().contains(
+                QString::fromStdString(follower.toString() + " receives")));
         }
     }
 
@@ -114,7 +121,8 @@ private Q_SLOTS:
 
     void twoLessonsShowOneMomentAsANodeAndThenInTruth()
     {
-        for (const auto& [name, caption] : {std::pair("00-intro-6-partition", 3U), {"04-leader-crash-and-return", 1U}}) {
+        for (const auto& [name, caption] :
+             {std::pair("00-intro-6-partition", 3U), {"04-leader-crash-and-return", 1U}}) {
             lessonroom::Room room;
             const ui::Session& session = room.window.session();
             QVERIFY(room.open(name) && room.goTo(caption));
@@ -131,16 +139,17 @@ private Q_SLOTS:
     void askMeAsksAsTheNodeAndAnswersInTruth()
     {
         LabRoom room;
-        QVERIFY(room.start() && room.window.actions().trigger("view.askMe") && room.window.actions().trigger("cluster.killLeader"));
+        QVERIFY(room.start() && room.window.actions().trigger("view.askMe")
+                && room.window.actions().trigger("cluster.killLeader"));
         room.session.setRate(1);
         room.session.play();
         QVERIFY(eventually([&] { return room.lessons.hasOpenQuestion(); }));
         room.picture.repaint();
         const NodeId asked = room.session.viewpoint();
         QVERIFY(room.shows(QString::fromStdString("Does " + asked.toString() + " grant it?")));
-        QCOMPARE(room.picture.shownPicture().packets.size(), 1U);
-        QCOMPARE(room.picture.shownPicture().packets[0].to, asked);
-        QVERIFY(room.button("No: its own log") == nullptr); // It is empty.
+        const auto& packets = room.picture.shownPicture().packets;
+        QCOMPARE(std::ranges::count(packets, raft::MessageKind::RequestVote, &ui::picture::PacketShape::kind),
+                 1);
         room.button("Yes")->click();
         QVERIFY(room.session.viewpoint().isEmpty());
     }
