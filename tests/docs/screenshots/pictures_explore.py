@@ -233,6 +233,16 @@ def turn_rule_off(studio):
     wait_for("the violation in the saved run", lambda: "VIOLATION: Leader Completeness" in check())
 
 
+def scene_see_as(studio):
+    studio.start(*PAUSED_LAB)
+    studio.key("shift+l", "a", "c")
+    partition_leader(studio)
+    give(studio, "see as s4")
+    studio.key("a", *["period"] * 7)
+    studio.desktop.do("mousemove", 500, 15)
+    studio.take("see-as-leader", WITH_LOGS)
+
+
 def scene_marks(studio):
     studio.start(*PAUSED_LAB)
     studio.desktop.do("mousemove", 500, 15)
