@@ -40,7 +40,8 @@ function logRow(view, node, columns) {
   row.classList.toggle("chosen", view.selected.node ? view.selected.node === node.name
     : strip ? strip.to === node.name : view.highlight.includes(node.name));
   const colSpan = countWhile(columns, index => index < first);
-  const snapshot = html("div", "snapshot", colSpan > 2 && !isHearsay ? `${film.style.snapshotWord} ` : "", `≤ ${first - 1}`);
+  const word = colSpan > 2 && !isHearsay ? `${film.style.snapshotWord} ` : "";
+  const snapshot = html("div", "snapshot", word, `≤ ${first - 1}`);
   if (colSpan > 0) row.append(Object.assign(html("td", "", snapshot), {colSpan, title: labels.snapshot}));
   const {overwritten, overwriteStrength, isJustCommitted} = newsAt(view, node);
   const [, next, match] = marks.find(([follower]) => follower === place) || [];

@@ -115,15 +115,17 @@ function drawPacket(picture, {film, frame, shows, selected, viewpoint}, row, isL
   const taken = [...picture.taken, ...picture.points.map(roomOfDisc)];
   const trail = svg("path", {class: `trail ${color}`});
   if (name) packet.append(label);
+  // A node's own packets fade as they leave, and the others as they land. One that Ask me holds before it stays.
+  const isOwn = film.nodes[from].name === viewpoint;
+  const fades = viewpoint && id !== selected.packet && (isOwn || path.length > 2);
   picture.movers.push(time => {
     const share = shareOfWay(path, Math.min(time, endedAt) - sentAt);
     const {x, y, point} = along(a, b, hasEnded ? Math.min(share || 0.4, 0.45) : share);
     packet.setAttribute("transform", `translate(${point}) scale(${size})`);
     if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
-    if (viewpoint && id !== selected.packet) { // A node's own fade as they leave, and the others as they land.
+    if (fades) {
       const {sight, firstSeenAt} = film.style;
-      const left = film.nodes[from].name === viewpoint ? 2 * (1 - share / sight)
-        : 1 - ((share - firstSeenAt) / (1 - firstSeenAt)) ** 2;
+      const left = isOwn ? 2 * (1 - share / sight) : 1 - ((share - firstSeenAt) / (1 - firstSeenAt)) ** 2;
       packet.setAttribute("opacity", String(Math.max(0, Math.min(1, left))));
     }
     const [dx, dy] = [3.5 * outward.x, 3.5 * outward.y];

@@ -117,8 +117,9 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
   if (look === undefined || hasOnlyNames) return label;
   const isWithheld = !shows("roles") || (isAsking && film.texts[look].endsWith("stranded"));
   const showsVote = node.name === viewpoint ? shows("everything") : Boolean(viewpoint) || shows("votes");
-  const notes = Object.entries({remark: !isWithheld && remark, vote: showsVote && vote, values: shows("values") && values})
-    .flatMap(([name, text]) => text && !boxes ? film.texts[text].split("\n").map(line => [name, line]) : []).slice(0, 2);
+  const texts = {remark: !isWithheld && remark, vote: showsVote && vote, values: shows("values") && values};
+  const notes = Object.entries(boxes ? {} : texts)
+    .flatMap(([name, text]) => text ? film.texts[text].split("\n").map(line => [name, line]) : []).slice(0, 2);
   const hasRow = wantsRow && film.hasLogs && !boxes;
   const strip = hasRow ? stripOf(view, node, Math.max(cells, label.width / PITCH)) : [];
   const [violated] = rowAt(film.losses, frame);

@@ -62,7 +62,7 @@ function notify(text, duration = 6000) {
 }
 
 /** @param {View} view */
-function drawSummary({film, frame, shows, isAsking}) {
+function drawSummary({film, frame, shows, isAsking, viewpoint}) {
   const [leader, term, committed, violations, status, headline, reason] = rowAt(film.summary, frame);
   /** @type {(label: string, value: string | number, classes?: string) => HTMLElement} */
   const fact = (label, value, classes = "") =>
@@ -74,7 +74,7 @@ function drawSummary({film, frame, shows, isAsking}) {
   answer.classList.toggle("unused", Boolean(isAsking));
   update(byId("summary"),
     shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
-    shows("terms") ? fact(labels.highestTerm, term) : "",
+    shows("terms") ? fact(viewpoint ? labels.term : labels.highestTerm, term) : "",
     shows("logs") ? fact(labels.committed, committed) : "",
     violations > 0 ? fact(labels.violations, violations, "alarm") : "");
 }

@@ -506,7 +506,8 @@ class Player {
     const isOver = !isOwn && this.isAtLastStep() && !this.hidesAnswer();
     const variant = story.variants.find(each => each.id === story.variant);
     const isAsNode = Boolean(engine && this.viewpoint.node());
-    const stepParts = isAsNode && (this.told || isOwn) ? this.viewpoint.parts() : this.told && this.stepParts(this.told);
+    const stepParts = isAsNode && (this.told || isOwn) ? this.viewpoint.parts()
+      : this.told && this.stepParts(this.told);
     /** @type {HTMLElement[]} */
     const parts = exercise ? exercise.parts : stepParts ? stepParts
       : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? "" : labels.freeHelp)]

@@ -162,7 +162,8 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .unless([&session, recording = needsSupport(session, command::KillLeader{})]() -> std::optional<QString> {
             if (auto no = recording())
                 return no;
-            return session.state().leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
+            // Seen as a node, a gray button would give the crash away.
+            return session.state().leader() || session.hasChosenViewpoint() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
         })
         .does([&session] { session.submit(command::KillLeader{}); });
     VerbMenu{context.actions, session, "cluster"}.action("elections-by-hand")

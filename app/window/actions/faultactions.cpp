@@ -40,7 +40,7 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
             const raft::trace::ClusterState& state = session.state();
             const bool isAnyHeld = std::any_of(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return ui::isHeld(each.second); });
             const bool isNothingWrong = !isAnyHeld && state.repeating.empty() && ui::faults::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();
-            return isNothingWrong ? std::optional(Tr::tr("There are no active faults.")) : std::nullopt;
+            return isNothingWrong && !session.hasChosenViewpoint() ? std::optional(Tr::tr("There are no active faults.")) : std::nullopt;
         })
         .does([&session] { session.submit(command::HealAll{}); });
 }

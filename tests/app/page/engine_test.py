@@ -5,6 +5,7 @@ import json
 import unittest
 
 from browser import RESOURCES, CourseTest
+from selenium.webdriver import ActionChains
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
@@ -80,6 +81,34 @@ class Engine(CourseTest):
         self.press("l")
         self.play_until(lambda: "No commits" in self.find("#events").text)
         self.assertRegex(self.find("#caption .text").text, rf"No commits for \d+\sms after the crash of {leader}\.$")
+
+    def test_seen_as_a_node_a_stranded_leader_learns_the_new_term_only_from_a_message(self):
+        self.open(self.course, "nodes=3&rules=basic&seed=1")
+        self.play_until(lambda: self.with_role("leader"))
+        old = self.with_role("leader")[0]
+        self.command(old, "Isolate")
+        self.play_until(lambda: len(self.with_role("leader")) == 2)
+        self.command(old, f"See as {old}")
+        self.assertIn(f"What {old} knows", self.find("#viewpoint").text)
+        self.assertEqual(self.each(".node.leader .name"), [old])
+        self.assertEqual(len(self.each(".node.hearsay")), 2)
+        self.assertEqual(self.each(".standing, .stranded, .link.cut"), [])
+        self.assertFalse(self.find("#events").is_displayed() or self.find("#inspector").is_displayed())
+
+        ActionChains(self.browser).key_down("t").perform()
+        self.assertEqual(len(self.each(".node.leader")), 2)
+        ActionChains(self.browser).key_up("t").perform()
+        self.assertEqual(len(self.each(".node.leader")), 1)
+        self.press("h")
+        for _ in range(12):
+            if "learned term 2 from" in self.find("#stage").text:
+                break
+            self.assertEqual(self.each(".node.leader .name"), [old])
+            self.press(".")
+        self.assertIn(f"{old} receives", self.find("#caption").text)
+        self.assertEqual(self.each(".node.follower .name"), [old])
+        self.press(Keys.ESCAPE)
+        self.assertEqual(self.each(".node.hearsay"), [])
 
     def click_ring(self, node, kind="mouse"):
         self.browser.execute_script("scrollTo(0, 0)")

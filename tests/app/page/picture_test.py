@@ -4,6 +4,7 @@ import shutil
 import unittest
 
 from browser import CLI, TRIES_EVERY_SEED, CourseTest
+from selenium.webdriver.common.keys import Keys
 
 # The texts of the picture and the logs, except for names, roles, terms and cells.
 LABELS = """const labelsShown = () => [...document.querySelectorAll(
@@ -95,7 +96,8 @@ class Pictures(CourseTest):
         self.open(self.course, "lesson=02-split-vote&step=3")
         self.assertEqual(self.each("p.note"), ["S1, S2:\n1 vote; a majority is 3"])
         self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
-        self.assertEqual(self.each("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
+        self.assertEqual(self.each("#legend li:has(.symbol)"),
+                         ["Leader", "Candidate", "Follower", "Known only from messages"])
         self.follow("lesson=07-figure-7&step=2")
         self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
         self.assertEqual(self.each("p.note")[-1].splitlines()[-2:], ["denied S1", "(S1's log is behind)"])
@@ -158,7 +160,7 @@ class Pictures(CourseTest):
                     self.assertGreater(self.each(".back", "each.getBoundingClientRect().width")[0], 14)
 
     def test_a_page_without_the_engine_has_the_same_labels(self):
-        (self.folder / "bare/bin").mkdir(parents=True)
+        (self.folder / "bare/bin").mkdir(parents=True, exist_ok=True)
         bare = shutil.copy(CLI, self.folder / "bare/bin")
         for lesson in "figure-7", "figure-8", "split-vote", "data-centers":
             told = []
@@ -167,6 +169,16 @@ class Pictures(CourseTest):
                 told.append(self.browser.execute_script(TOLD))
             self.assertEqual(*told)
             self.assertGreater(len({tuple(each) for each in told[0]}), 5)
+
+    def test_a_caption_is_seen_as_its_node_with_the_engine_and_without(self):
+        (self.folder / "bare/bin").mkdir(parents=True, exist_ok=True)
+        for program in CLI, shutil.copy(CLI, self.folder / "bare/bin"):
+            page = self.cli("scenario", "export", "leader-crash-and-return", program=program)
+            self.open(page, "step=2")
+            self.assertEqual([len(self.each(look)) for look in (".node.leader.hearsay", ".node.down")], [1, 0])
+            self.press(Keys.ARROW_RIGHT)
+            self.wait(lambda: self.each(".node.down"))
+            self.assertEqual(self.each(".node.hearsay"), [])
 
     def test_pausing_changes_nothing(self):
         self.open(self.course, "nodes=5&rules=basic&seed=1")

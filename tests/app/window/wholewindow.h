@@ -66,6 +66,13 @@ inline QLatin1String viewOf(const QWidget* widget)
     return QLatin1String(widget->metaObject()->className());
 }
 
+// See as S1 hides the panels that know more.
+inline bool hasCoverAt(const QWidget& window, QPoint place)
+{
+    const QWidget* top = window.childAt(place);
+    return top != nullptr && top->objectName() == u"viewpointCover";
+}
+
 inline QStringList illegibleTextIn(QWidget& window)
 {
     QStringList problems;
@@ -78,14 +85,14 @@ inline QStringList illegibleTextIn(QWidget& window)
         for (const legibility::Written& text :
              room.isEmpty() ? std::vector<legibility::Written>() : textsOf(*widget)) {
             const QRectF ink = text.ink & (text.clip.isNull() ? room : room & text.clip);
-            if (ink.isEmpty())
+            const QRectF place = ink.translated(widget->mapTo(&window, QPoint()));
+            if (ink.isEmpty() || (!widget->isEnabled() && hasCoverAt(window, place.center().toPoint())))
                 continue;
             const QString name = QStringLiteral("“%1” in %2").arg(text.text, viewOf(widget));
             if (ink.width() + 1 < text.ink.width() && !scrolls(widget, Qt::Horizontal))
                 problems << name + " is cut off at its side";
             if (ink.height() + 1 < text.ink.height() && !scrolls(widget, Qt::Vertical))
                 problems << name + " is cut off above or below";
-            const QRectF place = ink.translated(widget->mapTo(&window, QPoint()));
             for (const auto& [other, itsPlace] : seen) {
                 if (place.intersects(itsPlace)
                     && (other != name || place != itsPlace)) // Selected text is drawn twice.

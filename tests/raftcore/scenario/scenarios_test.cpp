@@ -82,9 +82,11 @@ private Q_SLOTS:
         QVERIFY2(first->report.passed(), failures.c_str());
         QVERIFY(!first->report.moments.empty());
         std::uint64_t previous = 0;
+        NodeId viewpoint;
         for (const Moment& moment : first->report.moments) {
-            // Only the introduction, which builds up the picture part by part, and the practice have several captions for one event.
-            QVERIFY2(previous < moment.n || (previous == moment.n && (name.startsWith(u"00-intro") || read->isPractice)), moment.caption.c_str());
+            // Only the introduction, which builds up the picture part by part, and the practice have several captions for one view of an event.
+            const bool changesView = std::exchange(viewpoint, moment.seeAs) != moment.seeAs;
+            QVERIFY2(previous < moment.n || (previous == moment.n && (changesView || name.startsWith(u"00-intro") || read->isPractice)), moment.caption.c_str());
             previous = moment.n;
             QVERIFY2(QString::fromStdString(moment.caption).count(QStringLiteral(". ")) <= 1, moment.caption.c_str()); // two sentences
             // A caption comes before the commands of its step, so it cannot describe a fault that they inject.

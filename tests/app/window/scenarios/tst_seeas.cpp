@@ -96,6 +96,22 @@ private Q_SLOTS:
         }
     }
 
+    void theToolbarDoesNotGiveACrashAway()
+    {
+        LabRoom room;
+        QVERIFY(room.start());
+        room.session.seeAs(NodeId(room.session.state().leader()->id == NodeId("S1") ? "S2" : "S1"));
+        room.picture.setFocus();
+        settle();
+        QWidget* bar = room.window.findChild<QWidget*>("topBar");
+        const QImage before = bar->grab().toImage();
+        room.press(Qt::Key_L);
+        QTRY_VERIFY(room.session.state().leader() == nullptr);
+        Q_EMIT room.session.refreshed();
+        settle();
+        QCOMPARE(bar->grab().toImage(), before);
+    }
+
     void theViewFitsASmallWindowAndMovesNothing_data()
     {
         QTest::addColumn<QByteArray>("language");
@@ -151,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(packets, raft::MessageKind::RequestVote, &ui::picture::PacketShape::kind),
                  1);
         room.button("Yes")->click();
-        QVERIFY(room.session.viewpoint().isEmpty());
+        QTRY_VERIFY(room.session.viewpoint().isEmpty());
     }
 
     void aRunThatLacksWhatItsNodesKnewIsRefused()

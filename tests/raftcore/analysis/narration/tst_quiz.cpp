@@ -157,8 +157,10 @@ private Q_SLOTS:
         cluster::Lab lab(options);
         lab.runUntil(std::chrono::seconds(3));
         Quiz quiz;
-        QCOMPARE(takeQuiz(quiz, lab.trace(), [](const auto&) { return 2; }).size(), 1U);
-        QCOMPARE(QString(quiz.tally()), "0 of 1 right. Mistakes: one vote per term (1)");
+        const auto asked = takeQuiz(quiz, lab.trace(), [](const auto&) { return 1; });
+        QCOMPARE(asked.size(), 1U);
+        QCOMPARE(asked[0].answers.size(), 2U); // Nothing suggests an earlier vote or a better log.
+        QCOMPARE(QString(quiz.tally()), "0 of 1 right. Mistakes: old terms (1)");
     }
 
     void whatIsAnsweredWrongComesAgain()
