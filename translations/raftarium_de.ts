@@ -23012,8 +23012,8 @@ ab %2</translation>
         <translation>Dieser Aufzeichnung fehlen Nachrichten, die ihre Knoten empfangen haben. Führen Sie die Aufzeichnungen aller Knoten zusammen.</translation>
     </message>
     <message>
-        <source>%1 cannot see this.</source>
-        <translation>Das kann %1 nicht sehen.</translation>
+        <source>Hidden while you see as %1.</source>
+        <translation>Verdeckt, solange Sie als %1 sehen.</translation>
     </message>
     <message>
         <source>What %1 knows</source>

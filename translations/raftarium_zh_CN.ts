@@ -22950,8 +22950,8 @@ since %2</source>
         <translation>这份记录缺少节点收到的部分消息。请合并所有节点的记录。</translation>
     </message>
     <message>
-        <source>%1 cannot see this.</source>
-        <translation>%1 看不到这些。</translation>
+        <source>Hidden while you see as %1.</source>
+        <translation>以 %1 的视角查看时隐藏。</translation>
     </message>
     <message>
         <source>What %1 knows</source>

@@ -17,7 +17,8 @@ class Viewpoint {
   constructor(player) {
     this.player = player;
     this.chosen = ""; // the node's name; empty for the truth
-    this.ofLesson = ""; // The reader may choose another until the lesson does.
+    this.ofLesson = ""; // The reader may choose another until the caption comes.
+    this.isAtCaption = false;
     this.isPeeking = false;
     /** @type {Still | undefined} */
     this.still = undefined;
@@ -55,7 +56,9 @@ class Viewpoint {
    */
   follow(caption) {
     const wanted = caption && caption.seeAs || "";
-    if (wanted !== this.ofLesson) this.chosen = this.ofLesson = wanted;
+    const isAtCaption = Boolean(caption && wanted && caption.time === this.player.time);
+    if (wanted !== this.ofLesson || isAtCaption !== this.isAtCaption) this.chosen = this.ofLesson = wanted;
+    this.isAtCaption = isAtCaption;
     return this.node() !== this.drawn.node || (Boolean(this.still) && performance.now() - this.drawn.at > STILL_LASTS);
   }
 

@@ -186,7 +186,16 @@ void Headline::watchForKeyMoment()
         return;
     constexpr std::uint64_t mostPerFrame = 200; // More is a jump.
     const bool isTeaching = m_session.rate() <= scene::fastestSlowMotion && m_session.rate() >= slowestLingering;
-    const bool isWanted = m_lingers && m_session.viewpoint().isEmpty() && isVisible() && plays() && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
+    const bool isWanted = m_lingers && isVisible() && plays() && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
+    if (const raft::NodeId node = m_session.viewpoint(); !node.isEmpty()) { // Its key moments are its new terms and roles.
+        const std::uint64_t seen = std::exchange(m_keysSeen, now);
+        m_key = 0;
+        if (const auto turn = isWanted ? NodeSteps(m_session.index(), node).turnAt(now) : std::nullopt; turn && turn->last > seen) {
+            m_session.linger(readingTime(m_session.tell(*turn).sentence));
+            refresh();
+        }
+        return;
+    }
     m_key = isWanted ? nextKeyMoment(m_keysSeen, m_session.state(), *m_session.trace(), m_session.index()) : 0;
     m_keysSeen = m_key != 0 ? m_key : now;
     if (Event event; m_key != 0 && m_session.trace()->read(m_key, event)) {

@@ -5,8 +5,10 @@
 #include "app/window/common/tr.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/panels.h"
+#include "app/window/tour/tourbar.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
+#include "ui/faults/linkmatrix.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 
@@ -84,6 +86,8 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
             new ViewpointCover(session, *covered);
     }
     new ViewpointCover(session, context.comparison);
+    new ViewpointCover(session, *context.window.findChild<TourBar*>());
+    new ViewpointCover(session, *context.panels.dock("faults")->findChild<ui::LinkMatrix*>());
 
     ActionBuilder(context.actions, QStringLiteral("view"), truthAction, "eye")
         .words(QT_TRANSLATE_NOOP("app::actions", "Show the truth while held"),

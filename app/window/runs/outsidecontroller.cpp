@@ -81,6 +81,7 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_showOutput->setCheckable(true);
     m_news->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_output->setObjectName(QStringLiteral("programOutput"));
     m_output->setReadOnly(true);
     m_output->setMaximumBlockCount(keptOutputLines);
     m_output->hide();

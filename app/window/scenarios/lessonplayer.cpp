@@ -55,7 +55,8 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(&m_teller, &StoryTeller::moved, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::begun, this, [this] {
-        m_context.session.seeAs(m_seenAs = {});
+        m_choice = {};
+        m_context.session.seeAs({});
         m_panel->setStory(m_teller.story());
         setLead(m_context.comparison.isOn() ? Lead::Student : Lead::Lesson);
         showSpotlight();
@@ -176,7 +177,7 @@ void LessonPlayer::showSpotlight()
     showViewpoint();
 }
 
-// The way to a caption already has its viewpoint. The student may choose another until the lesson does.
+// The way to a caption already has its viewpoint. The student may choose another, until the caption comes.
 void LessonPlayer::showViewpoint()
 {
     const StoryTeller::Position position = m_teller.position();
@@ -186,7 +187,8 @@ void LessonPlayer::showViewpoint()
     const bool isTold = m_teller.isOn() && ahead >= 0 && ahead < m_teller.story().words;
     const raft::NodeId wanted =
         isTold ? m_teller.player()->moments()[static_cast<std::size_t>(ahead)].seeAs : raft::NodeId();
-    if (std::exchange(m_seenAs, wanted) != wanted)
+    const std::pair choice(wanted, !wanted.isEmpty() && !position.hasLeftCaption);
+    if (std::exchange(m_choice, choice) != choice)
         m_context.session.seeAs(wanted);
 }
 

@@ -66,7 +66,7 @@ private:
     ui::scenarios::StoryPanel* m_panel;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
-    raft::NodeId m_seenAs; // the viewpoint that the lesson has chosen last
+    std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come
     Lead m_lead = Lead::Lesson;
 };
 

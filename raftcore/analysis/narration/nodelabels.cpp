@@ -131,8 +131,8 @@ NodeLabel labelOfHearsay(const NodeState& node, const ClusterState& state, const
     const raft::trace::Observed::Peer* heard = own.observed.peer(node.id);
     NodeLabel label{.role = NodeLabelTr::tr("role unknown")};
     if (heard != nullptr) {
-        label.status = NodeLabelTr::tr("last: %1", "the name of a message").arg(nameOf(*heard->msg));
-        label.ballot = ageOf(state.t - heard->at, facts.shortestAge);
+        label.status = ageOf(state.t - heard->at, facts.shortestAge);
+        label.ballot = NodeLabelTr::tr("last: %1", "the name of a message").arg(nameOf(*heard->msg));
     } else if (own.up) {
         label.ballot = NodeLabelTr::tr("nothing heard");
     }

@@ -11,7 +11,7 @@ namespace ui::scene {
 struct NodeLabel {
     Text role{};
     Text status{}; // beside its name: the role, or what matters more, such as "paused"
-    // Below its name: "voted for S2", where the next move depends on it, or how long ago it was heard. At most two lines.
+    // Below its name: "voted for S2", where the next move depends on it, or its last message. At most two lines.
     Text ballot{};
     Text remark{}; // what only the viewer knows of it: "no majority"
     bool isTroubled = false;

@@ -337,7 +337,8 @@ private:
                 m_clauses.push_back(tr("discards its reply to %1").arg(text::of(ignored->from)));
             else if (line == alight::Line::AppendMismatch || line == alight::Line::AppendOld)
                 m_clauses.push_back(tr("rejects the message"));
-            else
+            else if (line != alight::Line::StaleAnswer
+                     || all<TermChanged>().empty()) // Its term was the news.
                 m_clauses.push_back(line == alight::Line::StaleAnswer ? tr("ignores this late message")
                                                                       : tr("ignores the message"));
         }

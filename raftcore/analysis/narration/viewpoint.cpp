@@ -144,7 +144,7 @@ ClusterState stateKnownFrom(const Viewpoint& viewpoint, const ClusterState& trut
 
 Text aboutCover(const raft::NodeId& viewpoint)
 {
-    return ViewpointTr::tr("%1 cannot see this.").arg(text::of(viewpoint));
+    return ViewpointTr::tr("Hidden while you see as %1.").arg(text::of(viewpoint));
 }
 
 bool isTakenForLeader(const NodeState& node, const ClusterState& state)

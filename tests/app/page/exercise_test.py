@@ -197,7 +197,8 @@ class Exercises(CourseTest):
                 self.assertEqual(self.text("#events"), events)
                 self.press(Keys.ESCAPE)
         self.point(self.places()["S3"], kind="touch")
-        self.assertEqual(self.find("#menu").text.split("\n"), ["Kill S3", "Start an election on S3", "See as S3", "Why?"])
+        self.assertEqual(self.find("#menu").text.split("\n"),
+                         ["Kill S3", "Start an election on S3", "See as S3", "Why?"])
         item = self.find("#menu button").rect
         self.point(complex(item["x"] + 20, item["y"] + 20), kind="touch")
         self.wait(lambda: self.with_role("down") == ["S3"])

@@ -7,7 +7,7 @@
 #include <QRegularExpression>
 
 // Counts the labels of the picture and the logs by the text that is really drawn. Names, roles, terms and cells are no
-// labels. The state of a data center counts as its role, and so does a node's vote in Break it.
+// labels. The state of a data center counts as its role. So do a node's vote in Break it, and "no majority" below "leader".
 namespace labelcount {
 
 using legibility::Written;
@@ -40,7 +40,7 @@ inline QStringList labelsOf(const ui::picture::Picture& picture, const ui::Theme
         plain.insert(plain.end(), {{node.center - reach, node.center + reach}, node.label, node.logRect});
         for (const ui::picture::Cell& cell : node.overwritten)
             plain.push_back(cell.rect);
-        if (!node.words.ballot.isEmpty())
+        if (!node.words.ballot.isEmpty() || !node.words.remark.isEmpty())
             plain.push_back(picture.wordsOf(node));
     }
     for (const ui::picture::FrameShape& frame : picture.frames)

@@ -123,10 +123,11 @@ inline QStringList problemsOf(app::MainWindow& window)
     QStringList problems = clippedtext::findIn(window) + illegibleTextIn(window);
     if (const QStringList labels = labelsIn(window); labels.size() > 6)
         problems << "more than six labels: " + labels.join(" | ");
-    const bool hasDiagram =
-        isOn("view.workspace.analyze") || isOn("view.dock.charts") || isOn("view.dock.spacetime");
+    const auto* output = window.findChild<QWidget*>("programOutput");
+    const bool sharesHeight = isOn("view.workspace.analyze") || isOn("view.dock.charts")
+        || isOn("view.dock.spacetime") || (output != nullptr && output->isVisible());
     const int height = pictureOf(window).height();
-    if (window.width() >= 1280 && window.height() >= 720 && !hasDiagram && !isOn("view.presenter")
+    if (window.width() >= 1280 && window.height() >= 720 && !sharesHeight && !isOn("view.presenter")
         && 2 * height < window.height())
         problems << QStringLiteral("the picture has %1 of %2 pixels").arg(height).arg(window.height());
     return problems;

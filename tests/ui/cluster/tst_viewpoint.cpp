@@ -246,12 +246,13 @@ private Q_SLOTS:
         for (const NodeId& other : nodesBut(old)) {
             QVERIFY(before.node(other)->isOutline && before.node(other)->term == Term(1));
             QVERIFY(QRegularExpression("^(9.0 ms|1(\\..)? s) ago$")
-                        .match(QString(before.node(other)->words.ballot).simplified())
+                        .match(QString(before.node(other)->words.status).simplified())
                         .hasMatch());
             QCOMPARE(views.session.shownState().node(other)->log.lastIndex(), Index(2));
         }
         QVERIFY(QString(views.at(learned).node(old)->note).startsWith("learned term 2 from S"));
-        QVERIFY2(views.sentence.sentence().contains("term 2"), qPrintable(views.sentence.sentence()));
+        const QString told = views.sentence.sentence();
+        QVERIFY2(told.contains("term 2") && !told.contains("late"), qPrintable(told));
         QVERIFY(views.at(learned + 150ms).node(truth.leader()->id)->isTakenForLeader);
 
         views.session.seeAs({});

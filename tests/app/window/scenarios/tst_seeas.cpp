@@ -3,11 +3,13 @@
 
 #include "app/window/tour/tourbar.h"
 #include "raftcore/analysis/narration/steps.h"
+#include "raftcore/consensus/ruleset.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/wholewindow.h"
 #include "tests/support/testclass.h"
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
+#include "ui/faults/linkmatrix.h"
 
 namespace tst_seeas {
 
@@ -27,7 +29,9 @@ struct LabRoom : lessonroom::Room {
     {
         window.findChild<app::TourBar*>()->setWanted(false);
         const std::chrono::seconds start(1);
-        const bool hasStarted = window.startLab({}, {1.0 / 25, true, start})
+        raft::cluster::LabOptions options;
+        options.rules = raft::rulesOf(raft::RuleSet::Basic);
+        const bool hasStarted = window.startLab(options, {1.0 / 25, true, start})
             && eventually([&] { return session.playhead() == start; })
             && QTest::qWaitForWindowActive(&window);
         picture.setFocus();
@@ -63,16 +67,18 @@ private Q_SLOTS:
         QVERIFY(room.session.viewpoint().isEmpty());
         room.press(Qt::Key_F2);
         QCOMPARE(room.session.viewpoint(), NodeId("S2"));
-        QVERIFY(room.shows("S2 cannot see this.") && !list->isEnabled());
+        QVERIFY(room.shows("Hidden while you see as S2.") && !list->isEnabled());
+        QVERIFY(!room.window.findChild<ui::LinkMatrix*>()->isEnabled()
+                && !room.window.findChild<app::TourBar*>()->isEnabled());
         room.click(NodeId("S4"));
         QCOMPARE(room.session.viewpoint(), NodeId("S4"));
 
         QTest::keyPress(&room.picture, Qt::Key_F3);
-        QVERIFY(room.session.viewpoint().isEmpty() && !room.shows("cannot see this.") && list->isEnabled());
+        QVERIFY(room.session.viewpoint().isEmpty() && !room.shows("Hidden while") && list->isEnabled());
         QTest::keyRelease(&room.picture, Qt::Key_F3);
         QCOMPARE(room.session.viewpoint(), NodeId("S4"));
         room.press(Qt::Key_Escape);
-        QVERIFY(!room.session.hasChosenViewpoint() && !room.shows("cannot see this.") && list->isEnabled());
+        QVERIFY(!room.session.hasChosenViewpoint() && !room.shows("Hidden while") && list->isEnabled());
         QCOMPARE(room.session.trace()->size(), events);
 
         room.session.seeAs(NodeId("S5"));
@@ -94,6 +100,20 @@ private Q_SLOTS:
             QTRY_VERIFY(room.window.findChild<ui::Headline*>()->sentence().contains(
                 QString::fromStdString(follower.toString() + " receives")));
         }
+    }
+
+    void playingLingersOnlyWhenTheNodeLearnsOfTheElection()
+    {
+        LabRoom room;
+        QVERIFY(room.start());
+        const NodeId leader = room.session.state().leader()->id;
+        room.session.seeAs(leader);
+        room.session.play();
+        room.session.submit(
+            raft::cluster::command::TimeOutNode{NodeId(leader == NodeId("S1") ? "S2" : "S1")});
+        QVERIFY(eventually([&] { return room.session.isLingering(); }));
+        QCOMPARE(room.session.state().node(leader)->currentTerm, raft::Term(2));
+        QVERIFY(room.window.findChild<ui::Headline*>()->sentence().contains("steps down"));
     }
 
     void theToolbarDoesNotGiveACrashAway()
