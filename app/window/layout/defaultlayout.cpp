@@ -24,7 +24,7 @@ namespace {
 constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
-constexpr int legendHeight = 340, leastState = 180;
+constexpr int legendHeight = 372, leastState = 180;
 constexpr int questionHeight = 340, exerciseHeight = 410; // of the task
 constexpr int thinTimeline = 64;
 constexpr int namedTimeline = 110;    // Its rows have their names.

@@ -321,7 +321,7 @@ def scene_panels(studio):
     studio.key(*"m" * 5)  # until S2 has checked an AppendEntries
     studio.take("panel-logs", (860, 80, 420, 530))
     studio.key("ctrl+l")
-    studio.take("panel-legend", (860, 374, 420, 312))
+    studio.take("panel-legend", (860, 342, 420, 344))
     studio.key("ctrl+l")
     studio.key("alt+2")
     studio.take("workspace-faults")
