@@ -267,6 +267,7 @@ void MainWindow::connectStatus()
     connect(&m_session, &ui::Session::refreshed, this, &MainWindow::showRulesOff);
     connect(&m_session, &ui::Session::refreshed, this, &MainWindow::refreshNews);
     connect(&m_session, &ui::Session::viewpointChanged, this, [this] {
+        refreshStatus();
         refreshNews();
         refreshRefusals();
     });
@@ -291,10 +292,10 @@ void MainWindow::refreshStatus()
     const auto live = m_keeper.liveCluster();
     const bool isTemporary = live && live->isTemporary();
     QStringList parts, timings;
-    m_told = {m_session.state().nodes.size(), m_session.state().tuning};
+    m_told = {m_session.shownState().nodes.size(), m_session.state().tuning};
     if (m_session.isOpen()) {
         const bool isTimed = !ui::scene::isPlayedByMoves(m_session.state());
-        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size()));
+        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.shownState().nodes.size()));
         if (isTimed)
             timings << timersText(m_session);
         if (isTimed && header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
@@ -327,7 +328,7 @@ void MainWindow::showRulesOff()
         m_document.showTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
     else
         m_document.showTitle(kind);
-    if (m_told != std::pair(m_session.state().nodes.size(), m_session.state().tuning))
+    if (m_told != std::pair(m_session.shownState().nodes.size(), m_session.state().tuning))
         refreshStatus();
 }
 

@@ -288,7 +288,8 @@ private:
         const Text words = marks.size() == 1
             ? progressWords(leader.id, marks.front().follower, marks.front().match, marks.front().next)
             : progressWords(leader.id);
-        if (addLogNote(LogNote::Kind::Progress, words))
+        // From its own viewpoint, the marks are all that a leader has, so they stand even without their note.
+        if (addLogNote(LogNote::Kind::Progress, words) || !m_state.viewpoint.isEmpty())
             m_scene.marks = std::move(marks);
     }
 

@@ -84,6 +84,11 @@ private Q_SLOTS:
         room.session.seeAs(NodeId("S5"));
         room.press(Qt::Key_A);
         QTRY_COMPARE(room.session.shownState().clients.size(), 1U);
+
+        room.session.seeAs(room.session.state().leader()->id);
+        room.session.play();
+        QVERIFY(
+            eventually([&] { return !room.picture.sceneNow().marks.empty(); })); // also in this small panel
     }
 
     void theStepKeyTakesOnlyTheNodesOwnSteps()
