@@ -5,7 +5,6 @@
 #include "app/window/common/tr.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/panels.h"
-#include "app/window/tour/tourbar.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/faults/linkmatrix.h"
@@ -86,7 +85,7 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
             new ViewpointCover(session, *covered);
     }
     new ViewpointCover(session, context.comparison);
-    new ViewpointCover(session, *context.window.findChild<TourBar*>());
+    new ViewpointCover(session, *context.window.findChild<QWidget*>(QStringLiteral("firstSteps")));
     new ViewpointCover(session, *context.panels.dock("faults")->findChild<ui::LinkMatrix*>());
 
     ActionBuilder(context.actions, QStringLiteral("view"), truthAction, "eye")
