@@ -269,7 +269,6 @@ void MainWindow::connectStatus()
     connect(&m_session, &ui::Session::viewpointChanged, this, [this] {
         refreshStatus();
         refreshNews();
-        refreshRefusals();
     });
     connect(&m_session, &ui::Session::opened, this, [this] { m_requests = {}; });
     connect(&m_session, &ui::Session::commandRefused, this, m_context.warn);

@@ -162,8 +162,7 @@ QString ClusterView::explainEntry(const EntryRef& ref) const
     if (!node || !node->log.contains(ref.index))
         return {};
     const raft::Entry& entry = *node->log.at(ref.index);
-    const QString standing = m_session.shownState().isHearsay(node->id) ? QString(scene::aboutKnownLog(*node, m_session.shownState()))
-                                                                        : entryStanding(m_session.header(), *node, ref.index);
+    const QString standing = entryStanding(m_session.header(), m_session.shownState(), *node, ref.index);
     return tr("Entry %1 of term %2 on %3: %4\n%5").arg(text::of(ref.index), text::of(entry.term), text::of(ref.node), Narrator::entry(entry), standing);
 }
 

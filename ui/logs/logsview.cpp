@@ -417,8 +417,7 @@ bool LogsView::viewportEvent(QEvent* event)
         return true;
     }
     const raft::Entry& entry = *node->log.at(ref->index);
-    const QString standing = m_session.shownState().isHearsay(node->id) ? QString(scene::aboutKnownLog(*node, m_session.shownState()))
-                                                                        : entryStanding(m_session.header(), *node, ref->index);
+    const QString standing = entryStanding(m_session.header(), m_session.shownState(), *node, ref->index);
     QToolTip::showText(help->globalPos(),
                        tr("%1 · entry %2, term %3\n%4\n%5")
                            .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry), standing)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <QCoreApplication>
@@ -23,9 +24,11 @@ inline bool isCommitInferred(const raft::trace::NodeState& node, raft::Index ind
 }
 
 // Whether an entry is committed and durable on a node, as far as the trace knows.
-inline QString entryStanding(const raft::trace::Header& header, const raft::trace::NodeState& node,
-                             raft::Index index)
+inline QString entryStanding(const raft::trace::Header& header, const raft::trace::ClusterState& state,
+                             const raft::trace::NodeState& node, raft::Index index)
 {
+    if (state.isHearsay(node.id))
+        return scene::aboutKnownLog(node, state);
     if (header.knows(raft::trace::Known::Disks))
         return text::standing(index, node.commitIndex, node.durableIndex);
     if (infersCommits(header) && isCommitInferred(node, index))

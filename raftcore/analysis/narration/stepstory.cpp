@@ -29,8 +29,8 @@ public:
         , m_narrator(narratorFor(store, run))
     {
         store.forEach(step.first, step.last, [this](const Event& event) {
-            if ((m_events.empty() || !is<Loaded>(event))
-                && isSeen(event)) // A start can load a million entries.
+            // A start can load a million entries.
+            if ((m_events.empty() || !is<Loaded>(event)) && isSeen(event))
                 m_events.push_back(event);
             return true;
         });
@@ -338,7 +338,7 @@ private:
             else if (line == alight::Line::AppendMismatch || line == alight::Line::AppendOld)
                 m_clauses.push_back(tr("rejects the message"));
             else if (line != alight::Line::StaleAnswer
-                     || all<TermChanged>().empty()) // Its term was the news.
+                     || find<TermChanged>() == nullptr) // A reply that raises the term is not late.
                 m_clauses.push_back(line == alight::Line::StaleAnswer ? tr("ignores this late message")
                                                                       : tr("ignores the message"));
         }

@@ -449,11 +449,12 @@ private:
         const std::uint64_t n = std::min(request.number("event"), events().size());
         const std::string which = request.text("which");
         std::optional<ui::StepSpan> step = which == "news" ? steps.newsAt(n) : steps.at(n);
-        if (which == "next")
-            step =
-                steps.events().after(n) != 0 ? ui::RunSteps(index).at(steps.events().after(n)) : std::nullopt;
-        else if (which == "previous" && step)
+        if (which == "next") {
+            const std::uint64_t next = steps.events().after(n);
+            step = next != 0 ? ui::RunSteps(index).at(next) : std::nullopt;
+        } else if (which == "previous" && step) {
             step = steps.at(step->first - 1);
+        }
         if (!step)
             return {};
         if (m_toldStep.first != std::pair(request.viewpoint(), step->last)) {
