@@ -144,9 +144,11 @@ public:
                         + ": " + written.error().message};
                 lessons.push_back(*written);
                 if (lesson.stop > 0)
-                    stops.emplace(
-                        lesson.stop,
-                        Value::object({{"id", m_ids.last().toStdString()}, {"minutes", lesson.minutes}}));
+                    stops.emplace(lesson.stop,
+                                  Value::object({{"id", m_ids.last().toStdString()},
+                                                 {"minutes", lesson.minutes},
+                                                 {"isSelfPaced", lesson.introduces.has_value()},
+                                                 {"variants", lesson.variants}}));
             }
             chapters.emplace_back(lessons);
         }

@@ -139,7 +139,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
         m_topBar->status().setWithholdsCommit(m_lessons->withholdsAnswer());
         m_workspaces->setAsking(m_lessons->isAsking());
-        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->withholdsAnswer());
+        m_whyLink->setSuppressed(m_lessons->onlyCaptionsSpeak() || m_lessons->withholdsAnswer());
     });
     connect(&m_document, &Document::changed, this, [this] {
         const raft::scenario::Scenario* playing = m_lessons->playing();

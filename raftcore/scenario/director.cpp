@@ -172,6 +172,10 @@ namespace {
 std::string wordsOf(const Step& step)
 {
     std::string words = step.caption + step.why + step.tryIt;
+    for (const std::vector<std::string>& lines : step.sheet) {
+        for (const std::string& line : lines)
+            words += line;
+    }
     if (step.ask) {
         words += step.ask->text + step.ask->why;
         for (const std::string& answer : step.ask->answers)
@@ -218,6 +222,8 @@ void Director::reach(const Step& step, raft::Time now)
             m_moments.back().seeAs = *found;
         else if (!step.seeAs.isEmpty())
             fail(step.line, ErrorText::tr("no node matches “%1” at this point").arg(step.seeAs.view()));
+        for (const std::vector<NodeId>& nodes : step.majorities)
+            m_moments.back().majorities.push_back(resolveAll(nodes, m_state, m_names));
         for (const auto& [name, who] : m_names) // expectations have them without braces
             m_moments.back().names.emplace(name.toString(), who.toString());
         checkAnswers(CheckAt::NextCaption, now);

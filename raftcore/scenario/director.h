@@ -20,6 +20,7 @@ struct Moment {
     std::vector<NodeId> highlight{};
     std::vector<cluster::Command> commands{};
     NodeId seeAs{};
+    std::vector<std::vector<NodeId>> majorities{};
 };
 std::string filled(std::string text, const std::map<std::string, std::string>& names);
 

@@ -44,6 +44,7 @@ struct Question { // before the cluster goes on, the person predicts
     std::vector<AnswerKey> keys{}; // in the order of the answers; may be shorter
     CheckAt checkAt = CheckAt::End;
     bool hasKey = true; // false in the students' copy of an exercise, where `right` means nothing
+    std::string review{}; // the lesson that teaches the answer, which a wrong one marks for repetition
 };
 
 // The panels that a lesson can ask for, and the parts of the picture that a step can show.
@@ -72,6 +73,8 @@ struct Step {
     // A kind of event. One input can make a node commit, apply and reply; the caption then shows the state before that.
     std::string before{};
     NodeId seeAs{}; // This caption, and the way to it, show only what that node knows.
+    std::vector<std::vector<NodeId>> majorities{}; // none or two, which the picture outlines during this caption
+    std::vector<std::vector<std::string>> sheet{}; // lists that take the picture's place; each begins with its heading
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

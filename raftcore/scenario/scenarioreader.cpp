@@ -131,6 +131,24 @@ private:
             each(item);
         }
     }
+    template <class Item, class Read>
+    void lists(const Json& object, std::string_view name, std::vector<std::vector<Item>>& out, Read&& read)
+    {
+        list(object, name, mostItems, [&](const Json& inner) {
+            if (!inner.IsArray() || inner.Empty() || inner.Size() > mostItems)
+                return fail(object, name, ErrorText::tr("should contain lists of 1 to %1 items").arg(mostItems));
+            out.emplace_back();
+            for (const Json& item : inner.GetArray())
+                read(item, out.back().emplace_back());
+        });
+    }
+    void nodeItem(const Json& object, std::string_view name, const Json& item, NodeId& out)
+    {
+        const auto node = item.IsString() ? NodeId::parse(trace::viewOf(item)) : std::nullopt;
+        if (!node)
+            return fail(object, name, ErrorText::tr("should contain nodes or selectors"));
+        checkNode(object, out = *node);
+    }
 
     void flag(const Json& object, std::string_view name, bool& out)
     {
@@ -329,7 +347,7 @@ private:
     void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every", "before", "seeAs"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every", "before", "seeAs", "majorities", "sheet"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -339,12 +357,11 @@ private:
         readUntil(json, step);
         readNames(json, step);
         words(json, "show", partNames, step.show);
-        list(json, "highlight", mostItems, [&](const Json& item) {
-            const auto node = item.IsString() ? NodeId::parse(trace::viewOf(item)) : std::nullopt;
-            if (!node)
-                return fail(json, "highlight", ErrorText::tr("should contain nodes or selectors"));
-            checkNode(json, step.highlight.emplace_back(*node));
-        });
+        list(json, "highlight", mostItems, [&](const Json& item) { nodeItem(json, "highlight", item, step.highlight.emplace_back()); });
+        lists(json, "majorities", step.majorities, [&](const Json& item, NodeId& node) { nodeItem(json, "majorities", item, node); });
+        if (!step.majorities.empty() && step.majorities.size() != 2)
+            fail(json, "majorities", ErrorText::tr("should be two lists of nodes"));
+        lists(json, "sheet", step.sheet, [&](const Json& item, std::string& line) { textItem(json, "sheet", item, line); });
         if (const Json* as = trace::find(json, "seeAs")) {
             const auto node = as->IsString() ? NodeId::parse(trace::viewOf(*as)) : std::nullopt;
             if (!node)
@@ -431,12 +448,13 @@ private:
 
     void readQuestion(const Json& json, Question& out)
     {
-        only(json, {"in", "text", "answers", "right", "why", "checkAt"});
+        only(json, {"in", "text", "answers", "right", "why", "checkAt", "review"});
         if (m_error)
             return;
         readIn(json, out.in);
         text(json, "text", out.text, true);
         text(json, "why", out.why);
+        text(json, "review", out.review);
         list(json, "answers", mostAnswers, [&](const Json& item) {
             AnswerKey& key = out.keys.emplace_back();
             if (item.IsObject())

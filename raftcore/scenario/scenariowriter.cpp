@@ -28,6 +28,14 @@ std::string quotedList(const std::vector<std::string>& texts)
     return std::string("[").append(json).append("]");
 }
 
+std::string quotedNodes(const std::vector<NodeId>& nodes)
+{
+    std::vector<std::string> names;
+    for (const NodeId& node : nodes)
+        names.push_back(node.toString());
+    return quotedList(names);
+}
+
 // An object, member by member; what says nothing is left out.
 class Object {
 public:
@@ -118,6 +126,7 @@ std::string written(const Question& question)
     if (question.hasKey)
         json.raw("right", std::to_string(question.right));
     json.text("why", question.why);
+    json.text("review", question.review);
     if (question.checkAt != CheckAt::End)
         json.text("checkAt", checkAtNames.at(static_cast<std::size_t>(question.checkAt)));
     return json.json();
@@ -142,11 +151,17 @@ std::string written(const Step& step)
     json.text("why", step.why);
     if (step.show)
         json.raw("show", quotedList(*step.show));
-    std::vector<std::string> highlighted;
-    for (const NodeId& node : step.highlight)
-        highlighted.push_back(quotedJson(node.view()));
-    json.list("highlight", highlighted);
+    if (!step.highlight.empty())
+        json.raw("highlight", quotedNodes(step.highlight));
     json.text("seeAs", step.seeAs.view());
+    std::vector<std::string> majorities;
+    for (const std::vector<NodeId>& nodes : step.majorities)
+        majorities.push_back(quotedNodes(nodes));
+    json.list("majorities", majorities);
+    std::vector<std::string> sheet;
+    for (const std::vector<std::string>& lines : step.sheet)
+        sheet.push_back(quotedList(lines));
+    json.list("sheet", sheet);
     json.text("try", step.tryIt);
     if (step.ask)
         json.raw("ask", written(*step.ask));

@@ -83,6 +83,8 @@ std::vector<std::string> textsIn(const Scenario& scenario)
         add(step.caption);
         add(step.why);
         add(step.tryIt);
+        for (const std::vector<std::string>& lines : step.sheet)
+            std::for_each(lines.begin(), lines.end(), add);
         if (step.ask)
             addQuestion(*step.ask);
         addAll(step.expect);

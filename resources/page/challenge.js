@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A challenge of Break it: first the prediction, and then the learner makes the moves.
-/* global COMMANDS, ExercisePanel, button, byId, extend, html, labels, linesPart, searched, speedBox */
+/* global COMMANDS, ExercisePanel, button, byId, extend, html, labels, linesPart, progress, searched, speedBox */
 /* exported ChallengePanel */
 "use strict";
 
@@ -23,7 +23,7 @@ class ChallengePanel extends ExercisePanel {
     this.playOut(); // The attempt may have been kept in the midst of a move.
     shown.seek(Infinity);
     /** @type {Standing} */
-    this.standing = shown.ask("challenge");
+    this.standing = shown.ask("challenge", {hidesPar: Number(progress.isOnPath)});
     /** @type {Move} */
     this.move = this.standing.offers[0][0].move;
     this.hasNode = false; // Until one is chosen, the move is only a placeholder.
@@ -70,7 +70,7 @@ class ChallengePanel extends ExercisePanel {
     const hasJustSolved = super.update();
     if (hasJustSolved) this.player.selected = {}; // Why then asks about the harm, and not about a node.
     const {moves} = this.standing;
-    this.standing = this.player.ask("challenge");
+    this.standing = this.player.ask("challenge", {hidesPar: Number(progress.isOnPath)});
     if (moves !== this.standing.moves) {
       this.hint = "";
       this.move = {do: "move", what: "election", node: this.move.node};

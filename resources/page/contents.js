@@ -102,13 +102,13 @@ function linkTo(members, parts, follow = go) {
  * @param {Set<Lesson>} completed
  */
 function card(item, completed) {
-  const {lesson, number, minutes} = item;
+  const {lesson, number, stop} = item;
   const {title, about} = lesson.words[language];
-  const marks = html("small", "", number, minutes ? ` · ${filled(labels.minutes, minutes)}` : "",
+  const marks = html("small", "", number, stop ? ` · ${filled(labels.minutes, stop.minutes)}` : "",
     lesson.isExercise ? html("span", "badge", labels.exercise) : "",
     completed.has(lesson) ? html("span", "right", `✓ ${labels.done}`) : "",
     progress.isToRepeat(lesson) ? html("span", "wrong", `↻ ${labels.repeat}`) : "");
-  const parts = [marks, html("b", "", title), minutes ? "" : html("p", "", about)];
+  const parts = [marks, html("b", "", title), stop ? "" : html("p", "", about)];
   return html("li", "", linkTo(progress.linkTo(item), parts));
 }
 
@@ -126,7 +126,7 @@ function waysIn(completed) {
     Object.assign(linkTo(members, [html("b", "", title), html("span", "", about)], follow), {id});
   return [
     way("learn", link, isRepetition ? labels.repeat : hasBegun ? labels.continueWay : labels.learn,
-      filled(labels.learnAbout, item.number, item.lesson.words[language].title)),
+      filled(item.stop ? labels.learnStop : labels.learnAbout, item.number, item.lesson.words[language].title)),
     engine ? way("free", FREE_PLAY, labels.playWay, labels.freeAbout, playFreely) : "",
     engine && challenge ? way("break", {lesson: challenge.id}, labels.breakWay, labels.breakAbout) : "",
   ];

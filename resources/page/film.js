@@ -47,10 +47,11 @@
  * @property {number[][]} requests the description of an AppendEntries, and its Strip while it is in flight
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
- * @typedef {{text: string, why: string, right: number,
+ * @typedef {{text: string, why: string, right: number, review?: string,
  *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
- *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][]}} Caption
+ *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][],
+ *            majorities?: string[][], sheet?: string[][]}} Caption
  *     The way to it has the members of each WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
@@ -66,13 +67,16 @@
  *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy,
  *     and a lesson about a position or a verdict has the link.
  * @typedef {{title: string, about: string}} Heading
- * @typedef {{chapters: Lesson[][], path: {id: string, minutes: number}[], opening?: Lesson,
+ * @typedef {{id: string, minutes: number, isSelfPaced: boolean, variants: string[]}} Stop
+ *     On a self-paced stop, only the captions speak.
+ * @typedef {{chapters: Lesson[][], path: Stop[], opening?: Lesson,
  *            headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],
- *            fates?: Record<string, [number, string, string][]>, viewpoint?: string}} Moment
+ *            fates?: Record<string, [number, string, string][]>, viewpoint?: string, majorities?: string[][],
+ *            isSelfPaced?: boolean}} Moment
  *     The speed is the chosen one, even while the run is paused. It is 0 at a step or a caption.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  * @typedef {Moment & {scene: Scene}} View

@@ -50,7 +50,10 @@ function sequelOf(lesson, story) {
   const next = progress.item(1);
   if (variant && !progress.isOnPath)
     return {label: labels.nextVariant, link: new URLSearchParams({lesson: lesson.id, variant: variant.id})};
-  if (next) return {label: labels.nextLesson, link: progress.linkTo(next)};
+  const ending = progress.variantAfter(story.variant || "");
+  if (ending)
+    return {label: labels.otherEnding, link: new URLSearchParams({lesson: lesson.id, variant: ending, path: "1"})};
+  if (next) return {label: next.stop ? labels.nextStop : labels.nextLesson, link: progress.linkTo(next)};
   if (progress.isOnPath) return {label: labels.pathEnd, link: new URLSearchParams({contents: "path"})};
   return lessons.length > 1 || engine ? {label: labels.contents, link: new URLSearchParams({contents: ""})}
     : {label: labels.again, link: new URLSearchParams()};
@@ -96,8 +99,8 @@ function present(shown) {
   byId("player").hidden = false;
   byId("player").classList.toggle("lesson", Boolean(player && shown.lesson));
   byId("player").classList.toggle("told", Boolean(player && shown.lesson && !shown.exercise));
-  byId("player").classList.toggle("basics", shown.captions.length > 0 &&
-    shown.captions.every(({show}) => show && !show.includes("everything")));
+  byId("player").classList.toggle("basics", shown.isSelfPaced ||
+    (shown.captions.length > 0 && shown.captions.every(({show}) => show)));
   byId("player").classList.toggle("many", shown.film.nodes.length > shown.film.style.maxNodesWithLargeMessages);
   byId("player").classList.remove("asking");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
@@ -105,7 +108,7 @@ function present(shown) {
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;
   byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
-  variantBox.hidden = !player || shown.story.variants.length < 2 || Boolean(shown.story.returnsTo);
+  variantBox.hidden = !player || shown.story.variants.length < 2 || Boolean(shown.story.returnsTo) || shown.isSelfPaced;
   byId("stage").classList.toggle("live", Boolean(engine && player));
   progress.lesson = shown.lesson;
   byId("place").textContent = progress.standing();

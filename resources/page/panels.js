@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
 /* global SHAPES, badge, countWhile, drawLogs, rowAt, seconds, svg, termClass */
-/* exported drawPanels, drawMarks, drawLegend, questionParts, button, notify, page, engine */
+/* exported drawPanels, drawSheet, drawMarks, drawLegend, questionParts, button, notify, page, engine */
 "use strict";
 
 /** @param {string} id */
@@ -86,7 +86,7 @@ function drawSummary({film, frame, shows, isAsking, viewpoint}) {
 function drawPanels(view, hasNews) {
   const {film, frame, shows} = view;
   byId("log-panel").hidden = !shows("logs");
-  byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything");
+  byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything") || Boolean(view.isSelfPaced);
   byId("player").classList.toggle("plain", !shows("logs"));
   drawSummary(view);
   drawLogs(view);
@@ -96,6 +96,13 @@ function drawPanels(view, hasNews) {
   byId("events").replaceChildren(...recent.map(([at, subject, rest, weight]) =>
     html("li", weight === 2 ? "alarm" : "", html("time", "", seconds(film.times[at])),
       html("span", "", html("b", "", film.texts[subject]), " ", film.texts[rest]))));
+}
+
+/** @param {string[][]} lists that take the picture's place; each begins with its heading */
+function drawSheet(lists) {
+  byId("player").classList.toggle("sheet", lists.length > 0);
+  update(byId("sheet"), ...lists.map(([heading, ...lines]) =>
+    html("section", "", html("h2", "", heading), ...lines.map(line => html("p", "", line)))));
 }
 
 /**

@@ -47,6 +47,19 @@ function drawSides({partition: {places, sides}, centers}, points) {
 }
 
 /**
+ * A band runs through the nodes of each majority. The two differ in width, so that both can be seen where they meet.
+ * @param {View} view
+ * @param {Place[]} points
+ */
+function drawMajorities({film, majorities = []}, points) {
+  return svg("g", {}, ...majorities.map((names, i) => {
+    const corners = names.map(name => points[film.nodes.findIndex(node => node.name === name)]);
+    return svg("path", {"class": "outline", "stroke-width": (2.7 + 0.5 * i) * points[0].radius,
+      "d": `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}h0`});
+  }));
+}
+
+/**
  * An idle link is one faint line. Between data centers, the pair's line stands for all its links.
  * @param {View} view
  * @param {Place[]} places
@@ -244,7 +257,7 @@ class Picture {
     const hasRows = shows("logs") && (isAskedFor || !this.areLogsInView);
     this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, hasRows));
     const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
-      ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender,
+      ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender, view.majorities,
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
@@ -258,8 +271,8 @@ class Picture {
     this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
     const {below, above} = drawCenters(centers, ring);
-    this.still.replaceChildren(...below, drawSides(scene, this.points), drawLinks(view, this.points), ...above,
-      ...drawPreview(view, this.points), ...drawn);
+    this.still.replaceChildren(...below, drawSides(scene, this.points), drawMajorities(view, this.points),
+      drawLinks(view, this.points), ...above, ...drawPreview(view, this.points), ...drawn);
   }
 
   /**

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
 /* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, Viewpoint, asksMe, button, byId, countWhile,
-   decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, isPhone,
-   labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds, sequelOf, showMenu,
-   visit, withoutAnswers */
+   decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet, engine, extend, filled, go, hideMenu,
+   html, isPhone, labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds,
+   sequelOf, showMenu, visit, withoutAnswers */
 /* exported Player */
 "use strict";
 
@@ -30,6 +30,8 @@ class Player {
    */
   constructor(piece, title, lesson) {
     this.lesson = lesson;
+    const stop = lesson && progress.stop();
+    this.isSelfPaced = Boolean(stop && stop.isSelfPaced);
     /** @type {Story} */
     this.story = piece.story || {title, variants: [], captions: []};
     this.captions = this.story.captions; // none once the user has changed a lesson's run
@@ -151,7 +153,7 @@ class Player {
   drawElectionSwitch(view) {
     Object.assign(byHandBox, {checked: this.areElectionsByHand(), disabled: !this.allows("elections-by-hand")});
     Object.assign(byId("elections"),
-      {title: labels.aboutByHand, hidden: (isPhone() && !this.isLive && !this.exercise) ||
+      {title: labels.aboutByHand, hidden: ((isPhone() || this.isSelfPaced) && !this.isLive && !this.exercise) ||
         (!byHandBox.checked && (byHandBox.disabled || !view.shows("timers")))});
   }
 
@@ -318,7 +320,7 @@ class Player {
     remember(link, false);
     if (this.exercise) progress.notePlace(link, this.exercise.isSolved);
     else if (!this.isLive && !this.story.returnsTo)
-      progress.notePlace(link, this.isAtLastStep() && !this.hidesAnswer());
+      progress.notePlace(link, this.isAtLastStep() && !this.hidesAnswer() && this.isLastOfStop());
   }
 
   togglePlay() {
@@ -346,7 +348,7 @@ class Player {
   pick(answer) {
     const {question} = this.captions[this.step];
     if (question && question.right >= 0 && this.lesson && this.picks[this.step].length === 0)
-      progress.noteAnswer(this.lesson, answer === question.right);
+      progress.noteAnswer(this.lesson, answer === question.right, question.review);
     const variant = question && answer >= 0 && question.answers[answer].plays;
     if (variant && this.lesson) return go(linkToVariant(this.lesson, this.story, {variant, step: "1"}));
     this.picks[this.step].push(answer);
@@ -355,8 +357,12 @@ class Player {
     if (answer >= 0) byId(`answer-${answer}`).focus();
   }
 
+  isLastOfStop() {
+    return !progress.variantAfter(this.story.variant || "");
+  }
+
   markDone() {
-    if (this.lesson && !this.lesson.link && !this.story.returnsTo) progress.complete(this.lesson);
+    if (this.lesson && !this.lesson.link && !this.story.returnsTo && this.isLastOfStop()) progress.complete(this.lesson);
   }
 
   /** The link to the lesson and its variant, or to the attempt at an exercise. */
@@ -398,7 +404,8 @@ class Player {
 
   /** @param {number[][]} way to the next caption */
   playWay(way) {
-    const legs = way.filter(([event, time]) => this.frameOf(event) > this.frame || time > this.time);
+    const legs = way.filter(([event, time]) => this.frameOf(event) > this.frame || time > this.time)
+      .map(leg => this.isSelfPaced && leg[4] ? [...leg.slice(0, 3), 0, 0] : leg); // No step is told then.
     let [from, elapsed, before] = [this.time, 0, performance.now()];
     this.told = this.steppedFrom = undefined;
     const tick = () => {
@@ -518,11 +525,12 @@ class Player {
     if (isOver && !exercise) {
       this.markDone();
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
-      const others = story.variants.filter(each => each !== variant && !story.returnsTo);
+      const others = story.variants.filter(each => each !== variant && !story.returnsTo && !this.isSelfPaced);
       if (story.seed && engine && !story.returnsTo) others.push({id: "standard", title: labels.otherLogs});
       const endings = !lesson ? [] : others.map(({id, title}) =>
         button(title, () => go(new URLSearchParams({lesson: lesson.id, variant: id})), "plain"));
-      if (engine && progress.isOnPath && !story.seed && !story.returnsTo && !captions.some(each => each.show))
+      if (engine && progress.isOnPath && !story.seed && !story.returnsTo && this.isLastOfStop() &&
+        !captions.some(each => each.show) && this.film.packets.length > 0)
         endings.push(button(labels.againAsked, () => this.quiz.replayLesson(), "plain"));
       if (endings.length > 0) parts.push(html("p", "endings", labels.otherEndings, ...endings));
     }
@@ -597,10 +605,12 @@ class Player {
     const told = this.told === this.stepAt(frame) ? this.told : undefined;
     const actor = told && film.nodes[told[3]];
     const isHeld = !this.animation && (this.told || this.quiz.question || (caption && caption.time === time));
+    const isAtCaption = caption && caption.time === time && !this.told;
     const speed = this.isTurning ? film.style.fastestSlowMotion : isHeld ? 0 : Number(speedBox.value);
     /** @type {Moment} */
     const moment = {film, frame, time, selected: this.selected, step: told,
       highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
+      majorities: isAtCaption ? caption.majorities : [], isSelfPaced: this.isSelfPaced && !this.isLive,
       speed, isSlow: speed <= film.style.fastestSlowMotion && film.nodes.length <= film.style.maxNodesWithLargeMessages,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.story.showsValues)};
@@ -626,8 +636,10 @@ class Player {
       if (marksFates && !this.animation && !view.isAsking && !isPractice && !view.viewpoint)
         view.fates = this.ask("fates");
       drawPanels(view, hasNews);
+      drawSheet(isAtCaption && caption.sheet || []);
       this.drawElectionSwitch(view);
-      byId("inspector-panel").hidden = !view.shows("everything");
+      byId("inspector-panel").hidden = !view.shows("everything") ||
+        Boolean(view.isSelfPaced && !this.selected.node && !this.selected.packet);
       if (hasNews || this.selected.node) {
         drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener),
           this.checksOfMessage(isOpen));

@@ -4,7 +4,7 @@
 /* exported progress */
 "use strict";
 
-/** @typedef {{lesson: Lesson, number: string, chapter: number, minutes?: number}} Item Only the path has minutes. */
+/** @typedef {{lesson: Lesson, number: string, chapter: number, stop?: Stop}} Item Only the path has stops. */
 
 const progress = {
   /** @type {Lesson | undefined} */
@@ -19,13 +19,13 @@ const progress = {
   items(ofPath) {
     const all = course.chapters.flatMap((lessons, chapter) =>
       lessons.map((lesson, k) => ({lesson, chapter, number: `${chapter + 1}.${k + 1}`})));
-    return !ofPath ? all : course.path.flatMap(({id, minutes}) =>
-      all.filter(({lesson}) => lesson.id === id).map(item => ({...item, minutes})));
+    return !ofPath ? all : course.path.flatMap((stop, k) =>
+      all.filter(({lesson}) => lesson.id === stop.id).map(item => ({...item, stop, number: String(k + 1)})));
   },
 
   /** @param {Item} item */
-  linkTo({lesson, minutes}) {
-    return new URLSearchParams({lesson: lesson.id, ...minutes ? {path: "1"} : {}});
+  linkTo({lesson, stop}) {
+    return new URLSearchParams({lesson: lesson.id, ...stop ? {path: "1"} : {}});
   },
 
   /**
@@ -64,11 +64,27 @@ const progress = {
     return at < 0 ? undefined : items[at + step];
   },
 
+  /** The open lesson's stop, if it is played on the path. */
+  stop() {
+    const item = this.item();
+    return item && item.stop;
+  },
+
+  /**
+   * The variant that the stop plays after this one, if there is one.
+   * @param {string} variant
+   * @returns {string | undefined}
+   */
+  variantAfter(variant) {
+    const stop = this.stop();
+    const inTurn = ["standard", ...stop ? stop.variants : []];
+    return inTurn.includes(variant) ? inTurn[inTurn.indexOf(variant) + 1] : undefined;
+  },
+
   standing() {
     const item = this.item();
     if (!item || course.chapters.flat().length < 2) return "";
-    const stop = 1 + course.path.findIndex(({id}) => id === item.lesson.id);
-    return item.minutes ? filled(labels.placeOnPath, item.number, stop, course.path.length, item.minutes)
+    return item.stop ? filled(labels.placeOnPath, item.number, course.path.length, item.stop.minutes)
       : filled(labels.placeInCourse, item.number, course.headings[language].chapters[item.chapter].title);
   },
 
@@ -87,11 +103,13 @@ const progress = {
   /**
    * @param {Lesson} lesson
    * @param {boolean} isRight at the first try
+   * @param {string} [review] the id of a lesson that a wrong answer marks too
    */
-  noteAnswer(lesson, isRight) {
+  noteAnswer(lesson, isRight, review) {
     const key = this.keyOf("answers", lesson);
     kept.set(key, isRight ? kept.get(key) || "right" : "missed");
-    if (!isRight) kept.set(this.keyOf("repeat", lesson), "1");
+    for (const missed of isRight ? [] : [lesson, ...course.chapters.flat().filter(({id}) => id === review)])
+      kept.set(this.keyOf("repeat", missed), "1");
   },
 
   /** @param {Lesson} lesson */
@@ -124,7 +142,8 @@ const progress = {
   placeToContinue(completed) {
     const link = new URLSearchParams(kept.get(this.placeKey()));
     const all = [...this.items(true), ...this.items(false)];
-    const left = all.find(({lesson}) => lesson.id === link.get("lesson"));
+    // A lesson that has left the path is no place on it.
+    const left = this.items(link.has("path")).find(({lesson}) => lesson.id === link.get("lesson"));
     const item = left || all.find(({lesson}) => !completed.has(lesson) || this.isToRepeat(lesson)) || all[0];
     return {item, link: left ? link : this.linkTo(item), hasBegun: Boolean(left) || completed.size > 0,
       isRepetition: !left && this.isToRepeat(item.lesson)};

@@ -17,6 +17,8 @@ raftarium_library(ui_scenarios COLD
     movepad.h
     scenariolist.cpp
     scenariolist.h
+    sheet.cpp
+    sheet.h
     story.h
     storypanel.cpp
     storypanel.h

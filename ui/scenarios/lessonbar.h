@@ -33,6 +33,7 @@ public:
     void setBody(QWidget* body);
     QPushButton* addButton(std::function<QString()> text, std::function<void()> clicked);
     void moveToHead(QPushButton* button);
+    void retranslate(); // It asks each button for its text again.
 
 Q_SIGNALS:
     void closeWanted();
@@ -42,8 +43,6 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void retranslate();
-
     ThemeManager& m_themes;
     QVBoxLayout* m_rows;
     QHBoxLayout* m_head;

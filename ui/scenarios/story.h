@@ -39,6 +39,7 @@ struct Caption {
     std::vector<Expected> expected;
     bool isEnd = false; // behind the last words of the story
     QString task{};     // what the learner is asked to do here
+    std::vector<QStringList> sheet{}; // lists that take the picture's place; each begins with its heading
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 

@@ -55,7 +55,8 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     m_panel->addButton([] { return tr("Start over"); }, [this] { restart(); });
     m_handIn = m_panel->addButton([] { return tr("Hand in…"); }, trigger("lessons.handIn"));
     m_edit = m_panel->addButton([] { return tr("Back to the editor"); }, trigger("lessons.edit"));
-    m_next = m_panel->addButton([] { return tr("Next lesson"); }, [this] { Q_EMIT nextWanted(); });
+    m_next = m_panel->addButton([this] { return m_isOnPath ? tr("Next stop") : tr("Next lesson"); },
+                                [this] { Q_EMIT nextWanted(); });
     m_panel->moveToHead(m_next);
     ui::setKind(m_edit, "primary");
     connect(&context.session, &ui::Session::opened, this, [this] {
@@ -150,9 +151,11 @@ void ExercisePlayer::forgetRun()
     m_failsByWaiting.reset();
 }
 
-void ExercisePlayer::setPlace(const QString& place)
+void ExercisePlayer::setPlace(const QString& place, bool isOnPath)
 {
     m_place = place;
+    if (std::exchange(m_isOnPath, isOnPath) != isOnPath)
+        m_panel->retranslate();
     if (isOn())
         evaluate();
 }
@@ -390,7 +393,7 @@ void ExercisePlayer::showStatus()
             tr("%1 · %2", "an exercise, a student").arg(title, ui::text::plain(m_assignment->student, 60));
     const std::uint64_t left = exercise.moves - std::min(exercise.moves, m_status.moves);
     const QString moves = exercise.moves == 0 || exercise.par != 0
-        ? QString(raft::harm::wordsOfScore(m_status.moves, exercise.par))
+        ? QString(raft::harm::wordsOfScore(m_status.moves, m_isOnPath ? 0 : exercise.par))
         : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves);
     const QString place = m_isUnstored ? tr("Not saved") : m_place;
     m_panel->setTitle(title, place.isEmpty() ? moves : moves + QStringLiteral(" · ") + place);

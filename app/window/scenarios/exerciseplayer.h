@@ -47,7 +47,7 @@ public:
     void begin(raft::course::Assignment assignment, ui::branches::BranchId branch, Purpose purpose,
                raft::course::Answers answers);
     void setRejection(const std::string& reason); // why the submission that is shown does not count as solved
-    void setPlace(const QString& place);          // in the course
+    void setPlace(const QString& place, bool isOnPath); // in the course
     bool isOn() const { return m_assignment.has_value(); }
     const raft::course::Assignment& assignment() const { return *m_assignment; }
     ui::scenarios::ExercisePanel& panel() { return *m_panel; }
@@ -96,6 +96,7 @@ private:
     raft::scenario::Texts m_texts;
     raft::files::Reservation m_file;
     QString m_rejection, m_place;
+    bool m_isOnPath = false;
     bool m_isUnstored = false; // The settings cannot be written.
     std::vector<std::string> m_goalWords;
     Purpose m_purpose = Purpose::Attempt;

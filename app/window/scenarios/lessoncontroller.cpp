@@ -126,7 +126,7 @@ void LessonController::connectProgress()
     const auto complete = [this] {
         if (isTellingAttempt() && !m_lesson->teller().story().passed)
             m_context.panels.show(QStringLiteral("why"));
-        else if (isOfCourse() && !isRefuting())
+        else if (isOfCourse() && !isRefuting() && (isPresenting() || neighborVariant(1).isEmpty()))
             m_syllabus->completeCurrent();
     };
     connect(m_lesson, &LessonPlayer::completed, this, complete);
@@ -134,6 +134,8 @@ void LessonController::connectProgress()
     connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
         if (isOfCourse())
             m_syllabus->enter(*playing());
+        if (stop() != nullptr && stop()->introduces)
+            m_lesson->teller().makeSelfPaced();
     });
     connect(m_lesson, &LessonPlayer::reached, this, [this](int caption) {
         if (!isOfCourse() || isRefuting())
@@ -143,7 +145,7 @@ void LessonController::connectProgress()
     });
     connect(m_lesson, &LessonPlayer::answered, this, [this](bool isRight) {
         if (isOfCourse() && !isPresenting())
-            m_syllabus->noteAnswer(isRight);
+            m_syllabus->noteAnswer(isRight, m_lesson->lessonToReview());
     });
 }
 
@@ -209,10 +211,14 @@ void LessonController::declarePlayingActions()
                    "Opens the lesson where you stopped, or the first one of the path through the course."))
         .title([] {
             const Syllabus::Place place = Syllabus::keptPlace();
-            return place.lesson.isEmpty()       ? tr("Start the course")
-                : place.number.isEmpty()        ? tr("Continue the course")
-                : Syllabus::isRepetition(place) ? tr("Repeat lesson %1").arg(place.number)
-                                                : tr("Continue lesson %1").arg(place.number);
+            const bool repeats = Syllabus::isRepetition(place);
+            if (place.lesson.isEmpty())
+                return tr("Start the course");
+            if (place.stop > 0)
+                return (repeats ? tr("Repeat stop %1") : tr("Continue at stop %1")).arg(place.stop);
+            if (place.number.isEmpty() || place.isOnPath) // An earlier release has kept it.
+                return tr("Continue the course");
+            return (repeats ? tr("Repeat lesson %1") : tr("Continue lesson %1")).arg(place.number);
         })
         .unless([this] { return isOn() ? std::optional(tr("End the lesson first.")) : std::nullopt; })
         .does([this] { continueCourse(); });
@@ -318,6 +324,12 @@ bool LessonController::isOfCourse() const
         && !raft::harm::isRunOfVerdict(*playing());
 }
 
+const raft::course::Lesson* LessonController::stop() const
+{
+    return playing() != nullptr && isOfCourse() && m_syllabus->isCurrent(*playing()) ? m_syllabus->stop()
+                                                                                     : nullptr;
+}
+
 bool LessonController::isRefuting() const
 {
     const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
@@ -339,6 +351,10 @@ bool LessonController::lessonLeads() const
 bool LessonController::isGuided() const
 {
     return m_lesson->teller().story().isGuided;
+}
+bool LessonController::onlyCaptionsSpeak() const
+{
+    return isGuided() || (lessonLeads() && m_lesson->teller().isSelfPaced());
 }
 bool LessonController::hasOpenQuestion() const
 {
@@ -446,9 +462,14 @@ void LessonController::labelNeighbors()
         endings.front().title = tr("Standard", "the default variant of a lesson");
         const QString shown = QString::fromStdString(m_lesson->teller().player()->variant());
         std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
+        if (stop() != nullptr
+            && stop()->introduces) // Their titles have words that the path does not explain.
+            endings.clear();
+        const auto isIdle = [](const raft::scenario::Step& step) { return step.commands.empty(); };
         if (playing()->isPractice)
             endings.push_back({{}, tr("Other logs"), {}, {}});
-        else if (isOfCourse() && m_syllabus->isOnPath() && !isGuided())
+        else if (stop() != nullptr && !isGuided() && neighborVariant(1).isEmpty()
+                 && !std::ranges::all_of(playing()->steps, isIdle))
             endings.push_back({askMeEnding, tr("Again with Ask me"), {}, {}});
         if (raft::harm::isRunOfVerdict(*playing()))
             endings = {{{}, tr("Compare with the true rule"), {}, {}}};
@@ -458,7 +479,7 @@ void LessonController::labelNeighbors()
         ? m_syllabus->standing()
         : QString();
     m_lesson->panel().setPlace(place);
-    m_exercise->setPlace(place);
+    m_exercise->setPlace(place, stop() != nullptr);
     if (isRefuting())
         m_lesson->panel().setNeighbors(false, tr("Back to the question"));
     else if (m_editor->isOn())
@@ -471,12 +492,17 @@ void LessonController::labelNeighbors()
                                            : raft::harm::isRunOfVerdict(*playing()) ? tr("All lessons")
                                                                                     : tr("Edit the logs"));
     else if (m_lesson->teller().isOn())
-        m_lesson->panel().setNeighbors(
-            !m_syllabus->neighbor(-1).isEmpty(),
-            !neighborVariant(1).isEmpty() ? tr("Next variant")
-                : m_syllabus->neighbor(1).isEmpty()
-                ? (m_syllabus->isOnPath() ? tr("End of the path") : tr("All lessons"))
-                : tr("Next lesson"));
+        m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(), onwardInCourse());
+}
+
+QString LessonController::onwardInCourse() const
+{
+    const bool isOnPath = stop() != nullptr;
+    if (!neighborVariant(1).isEmpty())
+        return isOnPath ? tr("The other ending") : tr("Next variant");
+    if (m_syllabus->neighbor(1).isEmpty())
+        return isOnPath ? tr("End of the path") : tr("All lessons");
+    return isOnPath ? tr("Next stop") : tr("Next lesson");
 }
 
 // Logs that a lesson will fill have their room from its start, so that the nodes stay in place.

@@ -14,6 +14,9 @@
 #include <memory>
 #include <optional>
 
+namespace raft::course {
+struct Lesson;
+} // namespace raft::course
 namespace raft::scenario {
 struct Scenario;
 } // namespace raft::scenario
@@ -58,6 +61,7 @@ public:
     bool isPresenting() const;
     bool lessonLeads() const;                   // The student has not taken over.
     bool isGuided() const;                      // a part of the Introduction
+    bool onlyCaptionsSpeak() const;             // The student has not met the words of Why yet.
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
     bool withholdsAnswer() const;               // also on the way to a question
     bool isAsking() const;                      // Ask me is on.
@@ -99,7 +103,8 @@ private:
     void makePresenter();
     bool isTellingAttempt() const;
     bool isOfCourse() const; // The lesson or exercise that is on counts for the progress, and has neighbors.
-    bool isRefuting() const; // A wrong answer has played this variant.
+    const raft::course::Lesson* stop() const;        // null unless what is on is played on the path
+    bool isRefuting() const;                         // A wrong answer has played this variant.
     static Scenario freshly(const Scenario& lesson); // A practice gets new logs.
     void next();                                     // in the question of Ask me, or else in the lesson
     void arrange();
@@ -108,6 +113,7 @@ private:
     void arrangePresenter();
     void endActivity();
     void labelNeighbors();
+    QString onwardInCourse() const; // the label of Next at the last caption
     void close();
 
     // Runs `work` in the background. What it returns replaces the document, or becomes the editor's preview.
@@ -119,7 +125,7 @@ private:
     void openSubmission(const QString& path, const QString& exercisePath);
     void showSolution();
     void goToNeighbor(int step);
-    QString neighborVariant(int step) const; // while presenting; empty if there is none
+    QString neighborVariant(int step) const; // of a stop, or while presenting; empty if there is none
     bool loadCourse(const QString& path, QWidget* parent);
     static void reportOmissions(QWidget* parent, const QString& heading,
                                 const std::vector<std::string>& omitted);

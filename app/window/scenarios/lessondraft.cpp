@@ -113,6 +113,8 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
         note.step.show = moment.show;
         note.step.highlight = moment.highlight;
         note.step.seeAs = moment.seeAs;
+        note.step.majorities = moment.majorities;
+        note.step.sheet = lesson.steps[moment.step].sheet;
         if (const auto* question =
                 raft::scenario::questionOf(lesson.steps[moment.step], raft::scenario::standard))
             note.step.ask = *question;

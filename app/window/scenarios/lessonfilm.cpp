@@ -3,6 +3,7 @@
 
 #include "app/window/scenarios/lessonlogs.h"
 #include "app/window/scenarios/spotlight.h"
+#include "ui/scenarios/sheet.h"
 #include "ui/scenarios/storypanel.h"
 
 #include <algorithm>
@@ -24,6 +25,17 @@ ui::exports::FilmCard withSpotlight(ui::exports::FilmCard card, const Spotlight&
                                   bool isHeld) {
         (isHeld ? held : moving).draw(painter, picture, state, theme);
     };
+    return card;
+}
+
+ui::exports::FilmCard withSheet(ui::exports::FilmCard card, const ui::scenarios::Sheet::Lists& lists)
+{
+    if (!lists.empty())
+        card.overlay = [lists](QPainter& painter, const ui::picture::Picture& picture,
+                               const raft::trace::ClusterState&, const ui::Theme& theme, bool isHeld) {
+            if (isHeld)
+                ui::scenarios::Sheet::drawOn(painter, picture.size, lists, theme);
+        };
     return card;
 }
 
@@ -49,7 +61,7 @@ void addCaptions(Footage& footage, const raft::scenario::ScenarioPlayer& player,
         const auto add = [&](const QString& question, bool isAsking) {
             card.question = question;
             spotlight.isAsking = isAsking;
-            cards.push_back(withSpotlight(card, spotlight));
+            cards.push_back(withSheet(withSpotlight(card, spotlight), caption.sheet));
             card.repeats = true;
         };
         if (caption.question) {

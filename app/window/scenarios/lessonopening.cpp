@@ -43,6 +43,19 @@ int captionsBefore(const raft::scenario::ScenarioPlayer& player, std::size_t ste
         std::ranges::count_if(player.moments(), [step](const auto& moment) { return moment.step < step; }));
 }
 
+// The variants that Next leads through. A presentation remote has only two keys, so it gets all of them, unless the
+// lesson is a stop that keeps to the words of the path.
+std::vector<std::string> variantsInTurn(const raft::scenario::Scenario& lesson,
+                                        const raft::course::Lesson* stop, bool isPresenting)
+{
+    if (isPresenting && (stop == nullptr || !stop->introduces))
+        return lesson.offeredVariants();
+    std::vector<std::string> names{std::string(raft::scenario::standard)};
+    if (stop != nullptr)
+        names.insert(names.end(), stop->variants.begin(), stop->variants.end());
+    return names;
+}
+
 Opening openingOfExercise(const WindowContext& context, ExercisePlayer* player,
                           const raft::course::Assignment& assignment, std::unique_ptr<raft::cluster::Lab> lab,
                           ExercisePlayer::Purpose purpose, const raft::course::Answers& answers)
@@ -292,15 +305,17 @@ void LessonController::continueCourse()
 QString LessonController::neighborVariant(int step) const
 {
     const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
-    if (!isPresenting() || m_editor->isOn() || player == nullptr)
+    if (m_editor->isOn() || player == nullptr)
         return {};
-    const std::vector<std::string> names = player->scenario().offeredVariants();
-    const std::ptrdiff_t at = std::ranges::find(names, player->variant()) - names.begin() + step;
-    return at >= 0 && at < std::ssize(names) ? QString::fromStdString(names[static_cast<std::size_t>(at)])
-                                             : QString();
+    const std::vector<std::string> names = variantsInTurn(player->scenario(), stop(), isPresenting());
+    const auto shown = std::ranges::find(names, player->variant());
+    const std::ptrdiff_t at = shown - names.begin() + step;
+    return shown != names.end() && at >= 0 && at < std::ssize(names)
+        ? QString::fromStdString(names[static_cast<std::size_t>(at)])
+        : QString();
 }
 
-// A presentation remote has only two keys, so it goes through every variant and leaves out the exercises.
+// A presentation remote cannot solve an exercise, so it leaves them out.
 void LessonController::goToNeighbor(int step)
 {
     if (isTellingAttempt() || isRefuting()) {
@@ -326,10 +341,12 @@ void LessonController::goToNeighbor(int step)
         if (step > 0)
             m_editor->isOn() ? m_editor->returnToDraft() : showGallery();
     } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
-        const QString variant = step < 0 && isPresenting()
-            ? QString::fromStdString(scenario->offeredVariants().back())
+        const Syllabus::Place place{.lesson = id, .isOnPath = m_syllabus->isOnPath()};
+        const QString variant = step < 0
+            ? QString::fromStdString(
+                  variantsInTurn(*scenario, m_syllabus->stopOf(place), isPresenting()).back())
             : QString();
-        m_syllabus->begin({.lesson = id, .isOnPath = m_syllabus->isOnPath()});
+        m_syllabus->begin(place);
         play(freshly(*scenario), variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
     } else {
         complain(&m_context.window, Deed::OpenScenario, scenario.error());

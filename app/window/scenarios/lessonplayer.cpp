@@ -12,6 +12,7 @@
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/practice.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/scenarios/sheet.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -28,6 +29,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     , m_context(context)
     , m_teller(context.session, this)
     , m_panel(new StoryPanel(context.themes, &context.window))
+    , m_sheet(new ui::scenarios::Sheet(context.themes, context.picture))
 {
     context.document.addKind(QStringLiteral("lesson"), *this);
     m_panel->hide();
@@ -63,7 +65,10 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     });
     connect(m_panel, &StoryPanel::questionChanged, this, &LessonPlayer::showSpotlight);
     connect(this, &LessonPlayer::answered, this, &LessonPlayer::showPosition, Qt::QueuedConnection);
-    connect(&m_teller, &StoryTeller::retold, this, [this] { m_panel->retell(m_teller.story()); });
+    connect(&m_teller, &StoryTeller::retold, this, [this] {
+        m_panel->retell(m_teller.story());
+        showSpotlight();
+    });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonPlayer::followBranches);
     connect(&context.session, &ui::Session::submitted, this,
             [this](const std::vector<raft::cluster::Command>& commands) {
@@ -96,12 +101,15 @@ void LessonPlayer::setLead(Lead lead)
     if (std::exchange(m_lead, lead) == lead)
         return;
     m_panel->setLead(lead);
+    showSpotlight();
     Q_EMIT leadChanged();
 }
 
 WantedLayout LessonPlayer::wantedLayout() const
 {
-    WantedLayout wanted = layoutOf(m_teller.player()->scenario(), WantedLayout::Timeline::IfThereIsRoom);
+    using enum WantedLayout::Timeline;
+    WantedLayout wanted =
+        layoutOf(m_teller.player()->scenario(), m_teller.isSelfPaced() ? Never : IfThereIsRoom);
     wanted.hidesTheRest = true;
     return wanted;
 }
@@ -172,8 +180,16 @@ void LessonPlayer::showSpotlight()
     if (m_teller.isOn() && position.place == StoryPanel::Place::Story)
         spotlight.place = position.hasLeftCaption || position.isRunning ? Spotlight::Place::InLesson
                                                                         : Spotlight::Place::AtCaption;
+    const bool isAtCaption = spotlight.place == Spotlight::Place::AtCaption;
+    if (!isAtCaption)
+        spotlight.majorities.clear();
     spotlight.isAsking = m_panel->withholdsAnswer();
+    spotlight.hidesRemarks = m_teller.isSelfPaced() && m_lead == Lead::Lesson;
     spotlight.showIn(m_context);
+    const auto caption = static_cast<std::size_t>(position.caption);
+    m_sheet->setLists(isAtCaption && m_lead == Lead::Lesson && caption < m_teller.story().captions.size()
+                          ? m_teller.story().captions[caption].sheet
+                          : ui::scenarios::Sheet::Lists());
     showViewpoint();
 }
 
@@ -190,6 +206,14 @@ void LessonPlayer::showViewpoint()
     const std::pair choice(wanted, !wanted.isEmpty() && !position.hasLeftCaption);
     if (std::exchange(m_choice, choice) != choice)
         m_context.session.seeAs(wanted);
+}
+
+QString LessonPlayer::lessonToReview() const
+{
+    const raft::scenario::ScenarioPlayer& player = *m_teller.player();
+    const auto* question =
+        moment() != nullptr ? questionOf(player.stepOf(*moment()), player.variant()) : nullptr;
+    return question != nullptr ? QString::fromStdString(question->review) : QString();
 }
 
 // The lesson's own run is filmed whole, however far it has been played. A learner's run has the captions up to its fork.

@@ -7,6 +7,10 @@
 #include "app/window/scenarios/storyteller.h"
 #include "ui/branches/branchtree.h"
 
+namespace ui::scenarios {
+class Sheet;
+} // namespace ui::scenarios
+
 namespace app {
 
 // Plays a lesson in the window: its panel, the spotlight, the learner's turns, and the way back from the learner's own branches.
@@ -32,7 +36,8 @@ public:
     StoryTeller& teller() { return m_teller; }
     ui::scenarios::StoryPanel& panel() { return *m_panel; }
 
-    [[nodiscard]] Footage footage() const; // of the run that is shown, while a lesson is on
+    [[nodiscard]] Footage footage() const;        // of the run that is shown, while a lesson is on
+    [[nodiscard]] QString lessonToReview() const; // that the caption's question names; empty if there is none
 
     // The student leads from a command or a click on Take over, until a click on Back, Next or Back to the lesson.
     [[nodiscard]] Lead lead() const { return m_lead; }
@@ -64,6 +69,7 @@ private:
     const WindowContext& m_context;
     StoryTeller m_teller;
     ui::scenarios::StoryPanel* m_panel;
+    ui::scenarios::Sheet* m_sheet;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
     std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come

@@ -338,6 +338,8 @@ told::Story storyOf(const ScenarioPlayer& player)
         told::Caption caption{moment.n, moment.at, say(moment.caption), sayLines(moment.why), std::nullopt, {}, false, say(player.stepOf(moment).tryIt)};
         if (const Question* asked = questionOf(player.stepOf(moment), player.variant()))
             caption.question = toldQuestion(*asked, sayLines);
+        for (const std::vector<std::string>& lines : player.stepOf(moment).sheet)
+            std::transform(lines.begin(), lines.end(), std::back_inserter(caption.sheet.emplace_back()), say);
         story.isGuided = story.isGuided || moment.show.has_value();
         for (; step <= moment.step; ++step) {
             if (isIn(scenario.steps[step].in, player.variant()))

@@ -9,6 +9,7 @@
 #include "ui/theme/thememanager.h"
 
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 
@@ -22,8 +23,6 @@ using ui::picture::Picture;
 void keepParts(Picture& picture, const QStringList& parts)
 {
     const auto hides = [&parts](const char* part) { return !parts.contains(QLatin1String(part)); };
-    std::erase_if(picture.notices,
-                  [](const auto& notice) { return notice.kind == ui::picture::Notice::Kind::Neutral; });
     picture.roles = picture.roles && !hides("roles");
     const auto isHidden = [&](const auto& traffic) {
         return hides(traffic.faint ? "heartbeats" : "messages");
@@ -104,6 +103,29 @@ void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, 
     painter.drawEllipse(node.center, radius, radius);
 }
 
+// A band runs through the nodes in their order. The two bands differ in width, so that both can be seen where they meet.
+void drawMajority(QPainter& painter, const Picture& picture, const std::vector<raft::NodeId>& nodes,
+                  bool isFirst, const ui::Theme& theme)
+{
+    QPainterPath band;
+    const NodeShape* previous = nullptr;
+    for (const raft::NodeId& id : nodes) {
+        const NodeShape* node = picture.node(id);
+        if (node == nullptr)
+            continue;
+        const double reach = node->radius * (isFirst ? 1.35 : 1.5);
+        const QLineF link((previous != nullptr ? previous : node)->center, node->center);
+        QPainterPath piece;
+        piece.addRoundedRect(-reach, -reach, link.length() + 2 * reach, 2 * reach, reach, reach);
+        band |= QTransform().translate(link.x1(), link.y1()).rotate(-link.angle()).map(piece);
+        previous = node;
+    }
+    const ui::ColorRole role = isFirst ? ui::ColorRole::Accent : ui::ColorRole::Text;
+    painter.setPen(QPen(theme.color(role, 0.7), theme.scaled(2), isFirst ? Qt::SolidLine : Qt::DotLine));
+    painter.setBrush(theme.color(role, 0.07));
+    painter.drawPath(band);
+}
+
 void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape& to, const ui::Theme& theme)
 {
     const QLineF line(from.center, to.center);
@@ -119,7 +141,7 @@ void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape&
 
 Spotlight Spotlight::of(const raft::scenario::Moment& moment)
 {
-    Spotlight spotlight{.highlight = moment.highlight};
+    Spotlight spotlight{.highlight = moment.highlight, .majorities = moment.majorities};
     if (moment.show) {
         spotlight.parts = QStringList();
         for (const std::string& part : *moment.show)
@@ -135,6 +157,9 @@ std::optional<bool> Spotlight::hasRows() const
 
 void Spotlight::edit(Picture& picture) const
 {
+    if (parts || hidesRemarks)
+        std::erase_if(picture.notices,
+                      [](const auto& notice) { return notice.kind == ui::picture::Notice::Kind::Neutral; });
     if (parts)
         keepParts(picture, *parts);
     if (isAsking)
@@ -145,6 +170,8 @@ void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trac
                      const ui::Theme& theme) const
 {
     painter.setRenderHint(QPainter::Antialiasing);
+    for (const std::vector<raft::NodeId>& nodes : majorities)
+        drawMajority(painter, picture, nodes, &nodes == &majorities.front(), theme);
     for (const NodeShape& node : picture.nodes) {
         if (!highlight.empty())
             drawEmphasis(painter, node, std::ranges::count(highlight, node.id) > 0, theme);
@@ -162,7 +189,7 @@ void Spotlight::showIn(const WindowContext& context) const
         place == Place::Elsewhere && !parts
             ? std::nullopt
             : std::optional(ui::ClusterView::Caption{highlight, place == Place::AtCaption, hasRows()}));
-    if (!parts && highlight.empty() && !isAsking)
+    if (!parts && highlight.empty() && majorities.empty() && !isAsking && !hidesRemarks)
         return context.picture.setRetouch({}, {});
     context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
                                [*this, &context](QPainter& painter, const Picture& picture) {

@@ -33,6 +33,8 @@ struct Spotlight {
     bool isAsking = false; // A question is open, so the picture does not say who has a majority.
     raft::NodeId sender{}; // Arrows lead from it to the other highlighted nodes.
     Place place = Place::Elsewhere;
+    std::vector<std::vector<raft::NodeId>> majorities{}; // Each gets an outline.
+    bool hidesRemarks = false;                           // about the cluster's settings
 
     static Spotlight of(const raft::scenario::Moment& moment);
     [[nodiscard]] std::optional<bool> hasRows() const; // of entries, beside the nodes

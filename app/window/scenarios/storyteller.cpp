@@ -75,7 +75,7 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
     Q_EMIT begun();
     m_told = {};
     look();
-    if (!continuesAt && (isOfOneInstant(m_player->scenario()) || m_story.isGuided || !m_lab))
+    if (!continuesAt && (isOfOneInstant(m_player->scenario()) || isSelfPaced() || !m_lab))
         skipTo(0);
 }
 
@@ -92,6 +92,7 @@ void StoryTeller::end()
     m_lab.reset();
     m_file = {};
     m_story = {};
+    m_isSelfPaced = false;
     keepPlan();
     Q_EMIT ended();
 }
@@ -168,7 +169,7 @@ void StoryTeller::look()
     // Where what has happened was played to its end, the Lab has just been told to go on.
     const bool plays = (m_session.isRunning() && !m_session.isStepping() && !m_session.isPlayingBackwards()) || m_wantsToPlay || std::exchange(m_arrives, false);
     const bool isOver = m_hasLeft && m_session.state().n > m_player->followedTo();
-    if (now > m_reached && (m_stops || m_story.isGuided) && !isOver && plays) {
+    if (now > m_reached && (m_stops || isSelfPaced()) && !isOver && plays) {
         // After this frame: the session is in the middle of it.
         if (!std::exchange(m_willStand, true))
             QMetaObject::invokeMethod(this, &StoryTeller::stand, Qt::QueuedConnection);
@@ -182,7 +183,7 @@ void StoryTeller::look()
 void StoryTeller::stand()
 {
     m_willStand = false;
-    if (!m_player || !isShown() || (!m_stops && !m_story.isGuided) || captionNow() <= m_reached)
+    if (!m_player || !isShown() || (!m_stops && !isSelfPaced()) || captionNow() <= m_reached)
         return;
     goTo(m_reached + 1);
     if (m_lab && !m_session.isWaiting())
@@ -274,7 +275,7 @@ void StoryTeller::arrive()
     m_reached = std::exchange(m_wanted, -1) - 1;
     // A beginner has not met the steps' words yet, and a node does not see where the way would rest for the others.
     const bool isAsNode = m_reached + 1 < m_story.words && !m_player->moments()[static_cast<std::size_t>(m_reached + 1)].seeAs.isEmpty();
-    m_session.playWay({caption.n, caption.at}, !m_story.isGuided && !isAsNode);
+    m_session.playWay({caption.n, caption.at}, !isSelfPaced() && !isAsNode);
 }
 
 void StoryTeller::previous()
@@ -284,7 +285,7 @@ void StoryTeller::previous()
     // Past a caption, it returns to that one first.
     const int now = captionNow();
     const bool isAtIt = isAtPinned() || (now >= 0 && m_story.captions[static_cast<std::size_t>(now)].n == m_session.state().n);
-    goTo(std::max(isAtIt ? now - 1 : now, m_story.isGuided ? 0 : -1));
+    goTo(std::max(isAtIt ? now - 1 : now, isSelfPaced() ? 0 : -1));
 }
 
 void StoryTeller::goBack()

@@ -39,6 +39,9 @@ public:
     const raft::scenario::ScenarioPlayer* player() const { return m_player.get(); }
     Position position() const;
 
+    // Only the captions speak, and each waits for the student. That holds for a guided lesson, and on a stop that says so.
+    bool isSelfPaced() const { return m_story.isGuided || m_isSelfPaced; }
+    void makeSelfPaced() { m_isSelfPaced = true; } // until the next lesson begins
     bool stopsAtCaptions() const { return m_stops; }
     void setStopsAtCaptions(bool stops) { m_stops = stops; }
     void next();     // straight to the next caption, as fast as possible
@@ -75,6 +78,7 @@ private:
     raft::files::Reservation m_file; // keeps exports from overwriting the scenario's file
     ui::scenarios::Story m_story;
     bool m_stops = true;
+    bool m_isSelfPaced = false;
     bool m_hasLeft = false;     // a person reached into this very run
     bool m_willStand = false;
     bool m_wantsToPlay = false; // through the end of what has happened, though the Lab stands still there

@@ -88,6 +88,13 @@ QString Syllabus::numberOf(const QString& id)
     return found != all.end() ? found->number : QString();
 }
 
+const raft::course::Lesson* Syllabus::stopOf(const Place& place)
+{
+    const std::vector<Item> path = items(true);
+    const auto found = std::ranges::find(path, place.lesson, &Item::id);
+    return place.isOnPath && found != path.end() ? found->lesson : nullptr;
+}
+
 std::vector<ui::scenarios::Offer> Syllabus::offers()
 {
     const QStringList completed = QSettings().value(completedSetting).toStringList();
@@ -107,7 +114,7 @@ std::vector<ui::scenarios::Offer> Syllabus::offers()
             offer.chapter = ofPath
                 ? pathHeading
                 : QString(item.number.section(u'.', 0, 0) + QLatin1String("  ") + item.chapter);
-            offer.place = item.number;
+            offer.place = ofPath ? QString::number(item.lesson->stop) : item.number;
             offer.isDone = completed.contains(item.id);
             offer.isToRepeat = toRepeat.contains(item.id);
             offer.minutes = ofPath ? item.lesson->minutes : 0;
@@ -130,7 +137,8 @@ Syllabus::Place Syllabus::keptPlace()
             settings.value("seed").toULongLong(),
             settings.value("onPath").toBool(),
             settings.value("answered").toBool(),
-            settings.value("missed").toBool()};
+            settings.value("missed").toBool(),
+            settings.value("stop").toInt()};
 }
 
 // A lesson from outside of the course does not cost the user their place in it.
@@ -138,12 +146,19 @@ void Syllabus::keep(const Place& place)
 {
     QSettings settings;
     if (!m_current.number.isEmpty()) {
+        const raft::course::Lesson* stop = stopOf(place);
         settings.setValue(lastLessonSetting, place.lesson);
         settings.beginGroup(placeSettings);
         const std::initializer_list<std::pair<const char*, QVariant>> values{
-            {"lesson", place.lesson},        {"number", place.number},   {"variant", place.variant},
-            {"caption", place.caption},      {"seed", place.seed},       {"onPath", place.isOnPath},
-            {"answered", place.hasAnswered}, {"missed", place.hasMissed}};
+            {"lesson", place.lesson},
+            {"number", place.number},
+            {"variant", place.variant},
+            {"caption", place.caption},
+            {"seed", place.seed},
+            {"onPath", place.isOnPath},
+            {"answered", place.hasAnswered},
+            {"missed", place.hasMissed},
+            {"stop", stop != nullptr ? stop->stop : 0}};
         for (const auto& [key, value] : values)
             settings.setValue(key, value);
     }
@@ -153,7 +168,8 @@ void Syllabus::keep(const Place& place)
 Syllabus::Place Syllabus::placeToContinue()
 {
     Place kept = keptPlace();
-    return numberOf(kept.lesson).isEmpty() ? firstOpenPlace() : kept;
+    const bool hasLeftPath = kept.isOnPath && stopOf(kept) == nullptr; // The path has changed since then.
+    return numberOf(kept.lesson).isEmpty() || hasLeftPath ? firstOpenPlace() : kept;
 }
 
 Syllabus::Place Syllabus::firstOpenPlace()
@@ -197,12 +213,18 @@ void Syllabus::noteCaption(const QString& variant, int caption)
     keep(m_current);
 }
 
-void Syllabus::noteAnswer(bool isRight)
+void Syllabus::noteAnswer(bool isRight, const QString& lessonToReview)
 {
     m_current.hasAnswered = true;
     m_current.hasMissed |= !isRight;
     if (!isRight)
         setListed(repeatSetting, m_current.lesson, true);
+    for (const Item& item : items(false)) {
+        if (!isRight && !lessonToReview.isEmpty()
+            && QFileInfo(QString::fromStdString(item.lesson->scenario.path)).completeBaseName()
+                == lessonToReview)
+            setListed(repeatSetting, item.id, true);
+    }
     keep(m_current);
 }
 
@@ -248,11 +270,7 @@ QString Syllabus::standing()
     if (item == all.end())
         return {};
     return m_current.isOnPath
-        ? tr("Lesson %1 · %2 of %3 on the path · %4 min")
-              .arg(item->number)
-              .arg(item->lesson->stop)
-              .arg(all.size())
-              .arg(item->lesson->minutes)
+        ? tr("Stop %1 of %2 · %3 min").arg(item->lesson->stop).arg(all.size()).arg(item->lesson->minutes)
         : tr("Lesson %1 · %2", "its number, its chapter").arg(item->number, item->chapter);
 }
 

@@ -26,6 +26,7 @@ public:
         quint64 seed = 0; // of a practice
         bool isOnPath = false;
         bool hasAnswered = false, hasMissed = false; // since the lesson was begun
+        int stop = 0;                                // on the path, as it was when the place was kept
     };
     static Place keptPlace(); // Its lesson is empty if there is none.
     static bool isRepetition(const Place& place);
@@ -34,11 +35,13 @@ public:
     void enter(const raft::scenario::Scenario& lesson); // makes it the current lesson
     void begin(const Place& place);                     // how the next lesson is entered
     void noteCaption(const QString& variant, int caption);
-    void noteAnswer(bool isRight);
+    void noteAnswer(bool isRight, const QString& lessonToReview); // A wrong answer marks that lesson too.
     void completeCurrent();
     static void forgetProgress();
     QString neighbor(int step, bool skipsExercises = false); // of the current lesson; empty if there is none
     [[nodiscard]] bool isOnPath() const { return m_current.isOnPath; }
+    const raft::course::Lesson* stopOf(const Place& place); // its lesson, or null if it is not on the path
+    const raft::course::Lesson* stop() { return stopOf(m_current); }
     [[nodiscard]] bool isCurrent(const raft::scenario::Scenario& lesson) const
     {
         return idOf(lesson) == m_current.lesson;

@@ -304,7 +304,8 @@ private:
             && !m_step.rules.isOn(Rule::Pipelining)
             && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex)) {
             askNextIndex(situation, words, reply.matchIndex, {reply.matchIndex, before->next.next()});
-            m_remark = tr("nextIndex is the index after matchIndex.");
+            m_remark =
+                tr("After an OK, the leader goes on after the last entry that the follower has confirmed.");
         }
     }
 

@@ -11,6 +11,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -184,7 +185,8 @@ private:
         for (const Json& stop : path->GetArray()) {
             if (!stop.IsObject())
                 return lines.error(lines.root(), "path", ErrorText::tr("expected an object"));
-            if (const Result<Ok> clean = lines.only(stop, {"lesson", "minutes"}); !clean)
+            if (const Result<Ok> clean = lines.only(stop, {"lesson", "minutes", "introduces", "variants"});
+                !clean)
                 return clean.error();
             const Json* name = trace::find(stop, "lesson");
             const auto place = name != nullptr && name->IsString()
@@ -203,7 +205,32 @@ private:
                 Lesson& lesson = m_course.chapters[at->first].lessons[at->second];
                 lesson.stop = ++stops;
                 lesson.minutes = minutes->GetInt();
+                if (const Result<Ok> read = readContents(lines, stop, lesson); !read)
+                    return read.error();
             }
+        }
+        return Ok{};
+    }
+
+    static Result<Ok> readContents(const JsonLines& lines, const Json& stop, Lesson& lesson)
+    {
+        for (const std::string_view member : {"introduces", "variants"}) {
+            const Json* list = trace::find(stop, member);
+            if (list == nullptr)
+                continue;
+            if (!list->IsArray() || !std::all_of(list->Begin(), list->End(), std::mem_fn(&Json::IsString)))
+                return lines.error(stop, member, ErrorText::tr("should be a list of strings"));
+            std::vector<std::string>& out =
+                member == "variants" ? lesson.variants : lesson.introduces.emplace();
+            for (const Json& item : list->GetArray())
+                out.emplace_back(trace::viewOf(item));
+        }
+        std::vector<std::string> unplayed = lesson.scenario.offeredVariants();
+        std::erase(unplayed, scenario::standard);
+        for (const std::string& variant : lesson.variants) {
+            if (std::erase(unplayed, variant) == 0)
+                return lines.error(stop, "variants",
+                                   ErrorText::tr("should name further variants of the lesson, each once"));
         }
         return Ok{};
     }

@@ -10,6 +10,9 @@ struct Lesson {
     scenario::Scenario scenario;
     int stop = 0;    // its place on the course's path, from 1; 0 if it is not on it
     int minutes = 0; // that it takes there
+    // The words that the stop explains first. With this list, even an empty one, only its captions speak there.
+    std::optional<std::vector<std::string>> introduces{};
+    std::vector<std::string> variants{}; // that the stop plays after the standard one
 };
 
 struct Chapter {

@@ -126,7 +126,10 @@ Value labels()
          PageTr::tr(
              "You have reached the end of the path. Repeat any marked lessons, or choose a chapter below.")},
         {"pathEnd", PageTr::tr("End of the path")},
-        {"placeOnPath", PageTr::tr("Lesson %1 · %2 of %3 on the path · %4 min")},
+        {"placeOnPath", PageTr::tr("Stop %1 of %2 · %3 min")},
+        {"nextStop", PageTr::tr("Next stop")},
+        {"otherEnding", PageTr::tr("The other ending")},
+        {"learnStop", PageTr::tr("Stop %1: %2", "its number, its title")},
         {"placeInCourse", PageTr::tr("Lesson %1 · %2", "its number, its chapter")},
         {"minutes", PageTr::tr("%1 min")},
         {"repeat", PageTr::tr("Repeat", "a lesson whose question was missed")},

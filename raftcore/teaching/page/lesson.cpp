@@ -68,6 +68,14 @@ public:
 private:
     using Names = std::map<std::string, std::string>;
 
+    static Values namesOf(const std::vector<NodeId>& nodes)
+    {
+        Values names;
+        for (const NodeId& node : nodes)
+            names.emplace_back(node.view());
+        return names;
+    }
+
     [[nodiscard]] std::string told(const std::string& text, const Names& names = {}) const
     {
         const std::string filled = scenario::filled(m_texts.of(text), names);
@@ -85,7 +93,8 @@ private:
         return Value::object({{"text", told(question.text, names)},
                               {"answers", answers},
                               {"right", question.hasKey ? Value(question.right) : Value(-1)},
-                              {"why", told(question.why, names)}});
+                              {"why", told(question.why, names)},
+                              {"review", question.review}});
     }
 
     [[nodiscard]] Value exerciseOf(const course::Assignment& assignment) const
@@ -164,9 +173,15 @@ private:
     [[nodiscard]] Value captionOf(const scenario::Moment& moment, std::string_view variant) const
     {
         const scenario::Step& step = m_lesson.steps[moment.step];
-        Values highlight;
-        for (const NodeId& node : moment.highlight)
-            highlight.emplace_back(node.view());
+        Values majorities;
+        for (const std::vector<NodeId>& nodes : moment.majorities)
+            majorities.emplace_back(namesOf(nodes));
+        Values sheet;
+        for (std::vector<std::string> lines : step.sheet) {
+            for (std::string& line : lines)
+                line = told(line, moment.names);
+            sheet.emplace_back(lines);
+        }
         const scenario::Question* question =
             m_staged.assignment ? nullptr : scenario::questionOf(step, variant);
         return Value::object(
@@ -176,7 +191,9 @@ private:
              {"text", told(step.caption, moment.names)},
              {"why", told(step.why, moment.names)},
              {"action", told(step.tryIt, moment.names)},
-             {"highlight", highlight},
+             {"highlight", namesOf(moment.highlight)},
+             {"majorities", majorities},
+             {"sheet", sheet},
              {"seeAs", moment.seeAs.view()},
              {"still", moment.seeAs.isEmpty() ? Value() : stillAt(moment)},
              {"show", moment.show ? Value(*moment.show) : Value()},
