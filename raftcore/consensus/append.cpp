@@ -47,9 +47,9 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     }
 
     const std::optional<Term> ownTerm = m_log.termAt(request.prevLogIndex);
-    if (isBehindCommit(request)) {
+    if (const Index guarded = lastGuarded(request.term); skips(request, guarded)) {
         // What is committed is known to match: nothing of it is looked at again, let alone touched.
-        acceptEntries(step, from, request, m_commitIndex);
+        acceptEntries(step, from, request, guarded);
     } else if (ownTerm != request.prevLogTerm && mustMatch(request)) {
         refuseEntries(step, from, request);
     } else {
@@ -57,11 +57,28 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     }
 }
 
-// Figure 2 checks a request that begins among the committed entries like any other. That is impossible only if a
-// snapshot has replaced them, or if a broken rule would make this node truncate them.
-bool Raft::isBehindCommit(const AppendEntries& request) const
+// The last entry that no leader can make this node delete.
+//
+// A real node guards all that it knows to be committed, although a correct leader never contradicts it. Figure 2 has no
+// such guard. If the user has tampered with the rules, the guard would be a second change that hides the harm of the first.
+// So the node then overwrites like the paper's follower, which neither lowers commitIndex nor applies an index twice.
+// Only the entries in its snapshot are out of reach.
+Index Raft::lastGuarded(Term leaderTerm) const
 {
-    if (request.prevLogIndex >= m_commitIndex)
+    const Index committed = std::min(m_commitIndex, m_log.lastIndex());
+    if (!m_options.rules.isTamperedWith() || m_options.has(OldBehavior::KeepsCommitted))
+        return committed;
+    // The shortcut stays where its reply is true: this leader has made that entry, so it has all before it too.
+    if (m_options.rules.isOn(Rule::Shortcuts) && m_log.termAt(committed) == leaderTerm)
+        return committed;
+    return std::max(m_log.baseIndex(), m_snapshot ? m_snapshot->index : Index());
+}
+
+// Figure 2 checks a request that begins among the guarded entries like any other. That is impossible only if a
+// snapshot has replaced them, or if the request would make this node truncate them.
+bool Raft::skips(const AppendEntries& request, Index guarded) const
+{
+    if (request.prevLogIndex >= guarded)
         return false;
     if (m_options.rules.isOn(Rule::Shortcuts) || !m_options.rules.isOn(Rule::TruncateOnConflictOnly)
         || m_log.termAt(request.prevLogIndex) != request.prevLogTerm)
@@ -69,7 +86,7 @@ bool Raft::isBehindCommit(const AppendEntries& request) const
     Index index = request.prevLogIndex;
     return std::any_of(request.entries.begin(), request.entries.end(), [&](const EntryPtr& entry) {
         index = index.next();
-        return index <= m_commitIndex && m_log.termAt(index) != entry->term;
+        return index <= guarded && m_log.termAt(index) != entry->term;
     });
 }
 
@@ -127,7 +144,7 @@ void Raft::refuseEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.3: an old, shorter request may arrive after a newer one: only a real conflict removes anything.
 void Raft::takeEntries(Step& step, const NodeId& from, const AppendEntries& request)
 {
-    RAFT_ASSERT(request.prevLogIndex >= m_commitIndex || !m_options.rules.isOn(Rule::Shortcuts));
+    RAFT_ASSERT(request.prevLogIndex >= lastGuarded(request.term) || !m_options.rules.isOn(Rule::Shortcuts));
     Index index = request.prevLogIndex;
     if (!request.entries.empty() && !m_options.rules.isOn(Rule::TruncateOnConflictOnly))
         truncate(step, index.next(), why::Conflict{from, index.next(), m_log.lastTerm(), request.term});
@@ -174,7 +191,8 @@ void Raft::truncate(Step& step, Index from, Why why)
 {
     if (from > m_log.lastIndex())
         return;
-    RAFT_ASSERT(from > m_commitIndex);
+    RAFT_ASSERT(from > m_commitIndex || m_options.rules.isTamperedWith());
+    m_hasDeletedCommitted = m_hasDeletedCommitted || from <= m_commitIndex;
     RAFT_ASSERT(!std::holds_alternative<Leader>(m_role));
     step.out.emplace_back(LogTruncated{from, std::move(why)});
     m_log.truncateFrom(from);

@@ -38,7 +38,7 @@ void Raft::checkHistory(const Before& before)
         RAFT_ASSERT(m_votedFor == before.vote || !m_options.rules.isOn(Rule::OneVoteATerm)
                     || m_options.rules.isOn(Rule::AppendClearsVote));
     RAFT_ASSERT(m_commitIndex >= before.commit);
-    if (before.commit >= m_log.baseIndex())
+    if (before.commit >= m_log.baseIndex() && !m_hasDeletedCommitted)
         RAFT_ASSERT(m_log.termAt(before.commit) == before.commitTerm);
     if (before.leads && m_currentTerm == before.term && before.last >= m_log.baseIndex())
         RAFT_ASSERT(m_log.termAt(before.last) == before.lastTerm);
@@ -48,7 +48,7 @@ void Raft::checkState()
 {
     RAFT_ASSERT(m_log.baseIndex() <= m_lastApplied);
     RAFT_ASSERT(m_lastApplied <= m_commitIndex);
-    RAFT_ASSERT(m_commitIndex <= m_log.lastIndex());
+    RAFT_ASSERT(m_commitIndex <= m_log.lastIndex() || m_hasDeletedCommitted);
     RAFT_ASSERT(m_log.lastTerm() <= m_currentTerm);
     RAFT_ASSERT(configurationIndex() <= m_log.lastIndex());
 

@@ -270,6 +270,22 @@ void Raft::appendConfiguration(Step& step, Configuration next, MembersChanging::
 
 // ---------------------------------------------------------------- what acts
 
+// What acts is the last configuration in the log, or else the snapshot's, or else the one that the cluster began
+// with (dissertation §4.1, §5.1).
+void Raft::loadConfigurations()
+{
+    m_configurations.assign(1, m_snapshot ? Placed{m_snapshot->configurationIndex, m_snapshot->configuration}
+                                          : Placed{Index(), m_options.bootstrap});
+    const Index covered = m_snapshot ? m_snapshot->index : Index();
+    for (Index index = std::max(m_log.firstIndex(), covered.next()); index <= m_log.lastIndex(); index = index.next()) {
+        const Entry& entry = *m_log.at(index);
+        if (entry.type != EntryType::Configuration)
+            continue;
+        if (std::optional<Configuration> configuration = decodeConfiguration(entry.data))
+            m_configurations.push_back({index, std::move(*configuration)});
+    }
+}
+
 // Dissertation §4.1: a configuration acts from the moment it stands in the log, on every server.
 void Raft::takeConfiguration(Step& step)
 {
@@ -308,8 +324,13 @@ void Raft::fallBackConfiguration(Step& step)
     const bool mightCampaign = mayCampaign();
     bool any = false;
     while (m_configurations.size() > 1 && configurationIndex() > m_log.lastIndex()) {
-        RAFT_ASSERT(configurationIndex() > m_commitIndex);
+        RAFT_ASSERT(configurationIndex() > m_commitIndex || m_hasDeletedCommitted);
         m_configurations.pop_back();
+        any = true;
+    }
+    // The predecessors of an applied configuration are no longer in the list.
+    if (m_hasDeletedCommitted && configurationIndex() > m_log.lastIndex()) {
+        loadConfigurations();
         any = true;
     }
     if (any)

@@ -19,6 +19,8 @@ enum class OldBehavior : std::uint8_t {
     // An append outside a session is never resent, and a transfer refuses appends. A retry whose reply is gone is told
     // that its client has acknowledged it.
     ForwardsOnce,
+    // A follower keeps the entries that it knows to be committed, even if a line is changed or a safety rule is off.
+    KeepsCommitted,
 };
 
 struct OldBehaviorInfo {
@@ -35,6 +37,7 @@ inline constexpr std::array oldBehaviors{
     OldBehaviorInfo{OldBehavior::LenientPreVotes, "strictPreVotesFrom"},
     OldBehaviorInfo{OldBehavior::UnconfirmedRefusals, "trueRefusalsFrom"},
     OldBehaviorInfo{OldBehavior::ForwardsOnce, "resendsFrom"},
+    OldBehaviorInfo{OldBehavior::KeepsCommitted, "overwritesFrom"},
 };
 
 // For each old behavior, the first event of a run at which the nodes no longer have it.

@@ -46,8 +46,8 @@ void takeWrite(Restored& disk, const Persist& write)
 // Hands everything that the disk has not been given yet to it, in one transaction (dissertation §3.8).
 void Raft::persist(Step& step)
 {
-    const Index commit = m_options.rules.isOn(Rule::SaveCommitIndex) ? m_commitIndex : Index();
     const Index last = m_log.lastIndex();
+    const Index commit = m_options.rules.isOn(Rule::SaveCommitIndex) ? std::min(m_commitIndex, last) : Index();
     if (!m_termOrVoteChanged && !m_truncateFrom && m_firstUnwritten > last && commit <= m_savedCommit
         && !m_snapshotUnwritten && m_savedFirst == m_log.firstIndex() && m_savedForgotten == m_hasForgotten)
         return;
@@ -81,10 +81,11 @@ void Raft::beginWrite(Step& step, Index commit)
 // Figure 2, all servers: if commitIndex > lastApplied, apply log[lastApplied], in order.
 void Raft::applyCommitted(Step& step)
 {
-    if (m_lastApplied == m_commitIndex)
+    const Index last = std::min(m_commitIndex, m_log.lastIndex()); // see hasDeletedCommitted()
+    if (m_lastApplied >= last)
         return;
     const Index first = m_lastApplied.next();
-    while (m_lastApplied < m_commitIndex) {
+    while (m_lastApplied < last) {
         m_lastApplied = m_lastApplied.next();
         const EntryPtr& entry = m_log.at(m_lastApplied);
         m_bytesApplied += entry->data.size();

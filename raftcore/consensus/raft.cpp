@@ -38,19 +38,7 @@ Raft::Raft(RaftOptions options, Restored restored, DrawElectionTimeout draw)
       m_savedCommit(std::max(restored.commitIndex, m_commitIndex))
 {
     m_snapshotHanded = m_snapshot ? m_snapshot->index : Index();
-    // What acts is the last configuration in the log, or else the snapshot's, or else the one that the cluster began
-    // with (dissertation §4.1, §5.1).
-    if (m_snapshot)
-        m_configurations.push_back({m_snapshot->configurationIndex, m_snapshot->configuration});
-    else
-        m_configurations.push_back({Index(), m_options.bootstrap});
-    for (Index index = std::max(m_log.firstIndex(), m_lastApplied.next()); index <= m_log.lastIndex(); index = index.next()) {
-        const Entry& entry = *m_log.at(index);
-        if (entry.type != EntryType::Configuration)
-            continue;
-        if (std::optional<Configuration> configuration = decodeConfiguration(entry.data))
-            m_configurations.push_back({index, std::move(*configuration)});
-    }
+    loadConfigurations();
     // Rule::SaveCommitIndex: what is known to be committed is applied at once.
     m_commitIndex = std::max(m_commitIndex, std::min(restored.commitIndex, m_log.lastIndex()));
     m_incarnation = restored.incarnation;

@@ -289,6 +289,9 @@ public:
     std::optional<NodeId> transferTarget() const; // a leader's that hands over
     std::vector<PeerProgress> progress() const; // a leader's; else empty
     bool hasForgotten() const;            // its disk was lost, and it has not caught up yet: it has no vote
+    // Whether it has deleted an entry that it knew to be committed, since it started (append.cpp). Its state machine may
+    // then have commands that its log lacks, and commitIndex() and lastApplied() may lie beyond the end of its log.
+    bool hasDeletedCommitted() const { return m_hasDeletedCommitted; }
     std::size_t votesGranted() const;     // a candidate's, its own included when durable; else 0
     const RuleBook& rules() const;
 
@@ -432,6 +435,7 @@ private:
     void appendTarget(Step& step, const PendingChange& change);
     void continueChange(Step& step);
     void appendConfiguration(Step& step, Configuration configuration, MembersChanging::What what);
+    void loadConfigurations();
     void takeConfiguration(Step& step);
     void fallBackConfiguration(Step& step);
     void configurationActs(Step& step, Role before, bool mightCampaign);
@@ -496,7 +500,8 @@ private:
     void appendNoOp(Step& step);
     bool appendsNoOpOnDemand() const;
     void demandNoOp(Step& step);
-    bool isBehindCommit(const AppendEntries& request) const;
+    Index lastGuarded(Term leaderTerm) const;
+    bool skips(const AppendEntries& request, Index guarded) const;
 
     // replication.cpp: a leader's side of §5.3
     void sendHeartbeats(Step& step);
@@ -541,6 +546,7 @@ private:
     Index m_commitIndex;
     Index m_lastApplied;
     RoleData m_role;
+    bool m_hasDeletedCommitted = false;
 
     // The configurations in the log, and the one before them, oldest first: the last one acts (dissertation §4.1).
     std::vector<Placed> m_configurations;

@@ -185,6 +185,17 @@ std::vector<Rule> RuleBook::changes() const
     return rules;
 }
 
+bool RuleBook::isTamperedWith() const
+{
+    static const std::uint64_t safetyRules = [] {
+        std::uint64_t bits = 0;
+        for (const RuleInfo& info : allRules())
+            bits |= std::uint64_t{info.harm == Harm::Safety} << static_cast<unsigned>(info.rule);
+        return bits;
+    }();
+    return hasChanges() || (m_bits & safetyRules) != safetyRules;
+}
+
 std::size_t RuleBook::votesToWin() const
 {
     return quorumIn(m_bits, Rule::Votes1);

@@ -87,6 +87,7 @@ public:
     std::vector<Rule> off() const; // rules that are on by default, and off here
     std::vector<Rule> changes() const; // those that are on
     bool hasChanges() const { return (m_bits >> static_cast<unsigned>(Rule::VoteByIndex)) != 0; }
+    bool isTamperedWith() const;        // a line is changed, or a rule is off that safety needs
     std::size_t votesToWin() const;     // 0 = that line is not changed
     std::size_t copiesToCommit() const; // likewise
     friend bool operator==(const RuleBook&, const RuleBook&) = default;

@@ -46,6 +46,8 @@ void Raft::snapshotMade(Step& step, const SnapshotPtr& snapshot)
     // One that was received meanwhile may reach further.
     if (!snapshot || snapshot->index > m_lastApplied || (m_snapshot && snapshot->index <= m_snapshot->index))
         return;
+    if (m_hasDeletedCommitted && m_log.termAt(snapshot->index) != snapshot->term) // Its last entry has been deleted since.
+        return;
     m_snapshot = snapshot;
     m_snapshotUnwritten = true;
     step.out.emplace_back(SnapshotNoted{SnapshotNoted::What::Taken, snapshot->index, snapshot->term,
@@ -319,10 +321,11 @@ void Raft::installSnapshot(Step& step, const NodeId& from, const InstallSnapshot
     hearLeader(step, from, chunk.term);
     // What the log holds already needs no snapshot: all before it matches too (§5.3), and it is committed, or nobody
     // would have it in a snapshot.
-    if (chunk.lastIncludedIndex > m_commitIndex && m_log.termAt(chunk.lastIncludedIndex) == chunk.lastIncludedTerm)
+    const bool isInLog = m_log.termAt(chunk.lastIncludedIndex) == chunk.lastIncludedTerm;
+    if (chunk.lastIncludedIndex > m_commitIndex && isInLog)
         advanceCommit(step, chunk.lastIncludedIndex,
                       why::LeaderCommit{from, chunk.lastIncludedIndex, chunk.lastIncludedIndex});
-    if (chunk.lastIncludedIndex > m_commitIndex) {
+    if (chunk.lastIncludedIndex > lastGuarded(chunk.term) && !isInLog) {
         SnapshotPtr whole = takeChunk(step, from, chunk) ? takeWholeSnapshot(step, from, chunk) : nullptr;
         if (!whole)
             return;
@@ -348,10 +351,11 @@ bool Raft::isChunkSound(Step& step, const NodeId& from, const InstallSnapshot& c
 void Raft::acknowledgeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk)
 {
     persist(step);
-    const WriteToken token = promisedLog(m_commitIndex);
+    const Index match = std::max(chunk.lastIncludedIndex, lastGuarded(chunk.term));
+    const WriteToken token = promisedLog(match);
     if (!m_durability.isDurable(token))
         reply(step, from, SnapshotReceived{m_currentTerm, chunk.lastIncludedIndex, chunk.lastIncludedTerm, chunk.total, chunk.round});
-    promise(step, token, from, EntriesAccepted{m_currentTerm, chunk.lastIncludedIndex, m_commitIndex, chunk.round});
+    promise(step, token, from, EntriesAccepted{m_currentTerm, chunk.lastIncludedIndex, match, chunk.round});
 }
 
 namespace {
@@ -448,7 +452,7 @@ SnapshotPtr Raft::takeWholeSnapshot(Step& step, const NodeId& from, const Instal
 void Raft::install(Step& step, const NodeId& from, SnapshotPtr snapshot)
 {
     const Index ownNext = m_log.lastIndex().next();
-    RAFT_ASSERT(snapshot->index > m_commitIndex);
+    RAFT_ASSERT(snapshot->index > m_commitIndex || m_hasDeletedCommitted || m_options.rules.isTamperedWith());
     RAFT_ASSERT(snapshot->term <= m_currentTerm);
     RAFT_ASSERT(m_log.termAt(snapshot->index) != snapshot->term);
     if (!m_log.isEmpty())
@@ -456,7 +460,9 @@ void Raft::install(Step& step, const NodeId& from, SnapshotPtr snapshot)
     m_log = Log(snapshot->index, snapshot->term);
     m_durability.replaced();
     m_firstUnwritten = snapshot->index.next();
-    m_commitIndex = m_lastApplied = snapshot->index;
+    m_hasDeletedCommitted = m_hasDeletedCommitted || snapshot->index <= m_commitIndex;
+    m_commitIndex = std::max(m_commitIndex, snapshot->index);
+    m_lastApplied = snapshot->index;
     m_bytesApplied = 0;
     m_snapshot = snapshot;
     m_snapshotUnwritten = true;

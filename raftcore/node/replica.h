@@ -240,7 +240,7 @@ private:
     void noteHidden(Term snapshotTerm);
 
     // ranges.cpp
-    Index readableIndex() const { return std::max(m_applied, m_raft.log().baseIndex()); }
+    Index readableIndex() const { return std::clamp(m_applied, m_raft.log().baseIndex(), m_raft.log().lastIndex()); }
     void endPage(Pending& pending) const;
     void answerRange(PendingMap::iterator it, ReplicaHost& host);
     RequestAccepted pieceOfRange(const RangeRequest& range) const;

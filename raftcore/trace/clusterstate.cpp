@@ -79,7 +79,7 @@ bool holds(const Fault& fault, const NodeId& from, const NodeId& to)
 
 ClusterState::ClusterState(const Header& header)
     : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning()), electionsByHand(header.electionsByHand),
-      dataCenters(header.dataCenters)
+      dataCenters(header.dataCenters), m_corrections(header.corrections())
 {
     for (const NodeId& id : header.nodes) {
         if (nodes.size() < maxNodes && !node(id)) {
@@ -98,6 +98,13 @@ void ClusterState::apply(const Event& event)
     Fold(*this, event).run();
     if (ended.size() > maxEnded)
         ended.pop_front();
+}
+
+Index ClusterState::lastGuardedBy(const NodeState& node) const
+{
+    if (m_corrections.isOldAt(OldBehavior::KeepsCommitted, n + 1) || !rulesOf(node.id).isTamperedWith())
+        return std::min(node.commitIndex, node.log.lastIndex());
+    return std::max(node.log.baseIndex(), node.snapshot ? node.snapshot->index : Index());
 }
 
 const NodeState* ClusterState::node(const NodeId& id) const

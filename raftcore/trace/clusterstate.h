@@ -339,6 +339,8 @@ public:
     const ClientView* client(std::string_view id) const;
     RuleBook rules() const; // of the cluster; a node may have its own
     RuleBook rulesOf(const NodeId& id) const;
+    // The last entry that this node deletes for no leader: its commit index, or under tampered rules its snapshot's end.
+    Index lastGuardedBy(const NodeState& node) const;
     const RaftTuning& tuningOf(const NodeId& id) const;
     bool isCut(const NodeId& from, const NodeId& to) const;  // by the faults that act now
     bool isHeld(const NodeId& from, const NodeId& to) const;
@@ -369,6 +371,7 @@ private:
         Time at{};
     };
 
+    Corrections m_corrections;
     TimedFault m_timedFault;
     Action m_action;
     std::vector<KnownContents> m_contents; // bounded to 32

@@ -53,7 +53,7 @@ void SnapshotCheck::checkContents(const NodeMirror& node, const SnapshotNoted& s
     }
 }
 
-// It moves the log, commitIndex and lastApplied by itself, and only ever forward.
+// It moves the log, commitIndex and lastApplied by itself. A correct Raft moves them only forward.
 void SnapshotCheck::install(NodeMirror& node, const SnapshotNoted& snapshot)
 {
     if (snapshot.index <= node.commitIndex)
@@ -67,7 +67,7 @@ void SnapshotCheck::install(NodeMirror& node, const SnapshotNoted& snapshot)
         node.dirtyFrom = snapshot.index.next();
     }
     node.commitIndex = std::max(node.commitIndex, snapshot.index);
-    node.lastApplied = std::max(node.lastApplied, snapshot.index);
+    node.lastApplied = snapshot.index;
     node.commitEvent = node.applyEvent = m_world.n;
 }
 

@@ -64,13 +64,12 @@ bool isBrokenOnPurpose(const ClusterState& state)
     });
 }
 
-// Raft::isBehindCommit() makes such a voter acknowledge its own commit index, and never more. That lets the leader
+// Raft::skips() makes such a voter acknowledge its last guarded entry, and never more. That lets the leader
 // commit once, if its entry at that index is from its own term.
-Obstacle obstacleOfCommits(const NodeState* voter, const NodeState* leader)
+Obstacle obstacleOfCommits(const NodeState* voter, Index kept, const NodeState* leader)
 {
-    if (voter == nullptr || leader == nullptr || voter->commitIndex < leader->log.baseIndex())
+    if (voter == nullptr || leader == nullptr || kept < leader->log.baseIndex())
         return Obstacle::None;
-    const Index kept = voter->commitIndex;
     if (leader->log.termAt(kept) == voter->log.termAt(kept))
         return Obstacle::None;
     const bool isOwnEntry =
@@ -140,7 +139,8 @@ Judge::Judge(const ClusterState& state, Duration usualVote)
                           node->role == Role::Leader ? node : nullptr,
                           {node->log.lastTerm(), node->log.lastIndex()},
                           node->votedFor,
-                          state.electionsByHand ? Duration::max() : tuning.electionTimeoutMin - usualVote};
+                          state.electionsByHand ? Duration::max() : tuning.electionTimeoutMin - usualVote,
+                          isBroken ? state.lastGuardedBy(*node) : Index()};
           })
     , m_faults(state, state.t)
     , m_dataCenters(&state.dataCenters)
@@ -209,7 +209,7 @@ NodeObstacle Judge::acknowledges(const NodeId& node, const NodeId& leader) const
              : NodeObstacle{node},
          obstacleOfOffice(node, voter, leader, asker.term),
          obstacleOfTerm(node, voter, asker.term),
-         {node, obstacleOfCommits(voter.afterViolation, asker.afterViolation)}});
+         {node, obstacleOfCommits(voter.afterViolation, voter.lastGuarded, asker.afterViolation)}});
 }
 
 // How much longer than usual a node may take to store a vote and get a message across. A queue can grow to any length.

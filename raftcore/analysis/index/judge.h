@@ -82,6 +82,7 @@ public:
         std::pair<Term, Index> endOfLog{};
         std::optional<NodeId> votedFor{};
         Duration timeForVotes = Duration::max();
+        Index lastGuarded{}; // after a violation; see ClusterState::lastGuardedBy()
     };
     using Nodes = std::function<Node(const NodeId&)>; // A node that does not exist is down.
     using Counts = std::function<bool(const NodeId&)>;

@@ -75,7 +75,8 @@ std::vector<Check> checksOfInput(const trace::Event& input, const raft::Message*
         return {};
     const auto effects = effectsOf(input, store);
     const bool isStrict = store.header().hasStrictPreVotesAt(input.n);
-    return effects ? checksOf({input, message, *effects, *node, before.rulesOf(input.node), run, isStrict})
+    return effects ? checksOf({input, message, *effects, *node, before.rulesOf(input.node), run, isStrict,
+                               before.lastGuardedBy(*node)})
                    : std::vector<Check>();
 }
 

@@ -360,6 +360,11 @@ private:
     {
         if (request.prevLogIndex >= m_node.commitIndex || m_step.seen<raft::EntryAppended>() != nullptr)
             return false;
+        if (request.prevLogIndex
+            >= m_step.lastGuarded) // Only the shortcut skips entries that are not guarded.
+            return m_step.rules.isOn(Rule::Shortcuts)
+                && m_node.log.termAt(std::min(m_node.commitIndex, m_node.log.lastIndex())) == request.term
+                && request.prevLogIndex < m_node.log.lastIndex();
         Index index = request.prevLogIndex;
         const auto isInLog = [&](const raft::EntryPtr& entry) {
             index = index.next();
@@ -370,17 +375,17 @@ private:
             || !std::ranges::all_of(request.entries, isInLog);
     }
 
-    // Only a broken Raft has such a request. The core skips it too, because it never deletes what it has committed.
+    // Only a broken Raft has such a request. The core skips it too, if it guards that entry (Raft::lastGuarded).
     [[nodiscard]] std::optional<Text> conflictWithCommitted(const raft::AppendEntries& request) const
     {
         Index index = request.prevLogIndex;
-        if (index < m_node.commitIndex
+        if (index < m_step.lastGuarded
             && m_node.log.termAt(index).value_or(request.prevLogTerm) != request.prevLogTerm)
             return compared("prevLogIndex", index, "prevLogTerm", request.prevLogTerm);
         for (const raft::EntryPtr& entry : request.entries) {
             index = index.next();
             if (const Term own = m_node.log.termAt(index).value_or(entry->term);
-                index <= m_node.commitIndex && own != entry->term)
+                index <= m_step.lastGuarded && own != entry->term)
                 return both(termAt(index, own), tr("the new entry's term is %1").arg(text::of(entry->term)));
         }
         return std::nullopt;

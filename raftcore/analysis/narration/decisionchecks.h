@@ -15,6 +15,7 @@ struct Step {
     raft::RuleBook rules;
     const raft::index::RunIndex& run;
     bool hasStrictPreVotes = true; // false in the runs of releases up to 0.6.0
+    raft::Index lastGuarded{};     // see ClusterState::lastGuardedBy()
 
     template <class Observation>
     [[nodiscard]] const Observation* seen() const

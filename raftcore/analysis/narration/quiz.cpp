@@ -28,7 +28,7 @@ const StepQuestion* Quiz::ask(std::uint64_t from, std::uint64_t to, raft::trace:
         if (const raft::trace::NodeState* node = before.node(input.node);
             node != nullptr && effects && !effects->empty())
             m_open = questionAbout({input, message.get(), *effects, *node, before.rulesOf(input.node), run,
-                                    store.header().hasStrictPreVotesAt(n)},
+                                    store.header().hasStrictPreVotesAt(n), before.lastGuardedBy(*node)},
                                    std::bind_front(&Quiz::isWanted, this));
     }
     return m_open ? &*m_open : nullptr;
