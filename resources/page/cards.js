@@ -20,9 +20,10 @@
 function makeCards({notices, partition, requests, isByHand}) {
   const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
   const whole = [{share: 1}, {share: 1}];
-  const [viewpoint, violation, joint, faults] = ["viewpoint", "violation", "joint", "faults"].map(id => {
+  const ids = ["viewpoint", "violation", "machines", "joint", "faults"];
+  const [viewpoint, violation, machines, joint, faults] = ids.map(id => {
     const text = Object.fromEntries(notices)[id];
-    const forms = id === "joint" || id === "viewpoint" ? whole : shares;
+    const forms = id === "violation" || id === "faults" ? shares : whole;
     return {element: Object.assign(byId(id), {textContent: text}), forms: text ? forms : []};
   });
   // In the band, the label of a side would name the wrong nodes, so it is left out instead.
@@ -37,7 +38,7 @@ function makeCards({notices, partition, requests, isByHand}) {
   }));
   // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
   return [{element: byId("elections"), forms: isByHand ? whole : []}, viewpoint, violation, joint, ...standings,
-    {element: byId("client"), forms: requests.length > 0 ? whole : []}, {...faults, hasTriedBand: true}]
+    {element: byId("client"), forms: requests.length > 0 ? whole : []}, machines, {...faults, hasTriedBand: true}]
     .filter(card => card.forms.length > 0);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported isLost, countWhile, rowAt, unpack, extend, packetsAt, newsAt, termClass, seconds, filled */
+/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -35,8 +35,7 @@
  * @property {Track} summary leader, term, commit index, violations, and whether the cluster can commit
  *     (0 yes, 1 no, 2 unknown) with its headline and reason, and 1 while elections are by hand
  * @property {Track} cuts the two ends of each cut link
- * @property {Track} losses the index at which a property was violated or else 0, and then the node and the index of
- *     each entry of a lost write
+ * @property {Track} violated the index at which a property was violated, or else 0
  * @property {Track} cards those parts of a Scene, as JSON. Only a film without an engine has scenes.
  * @property {Track} usual the other parts, for the usual focus
  * @property {Track} captions the nodes that a caption points out, and the parts for that focus; -1 is the usual part
@@ -70,9 +69,10 @@
  *            headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
+ * @typedef {{node: string, label: string}} Mark
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],
- *            fates?: Record<string, [number, string, string][]>, viewpoint?: string}} Moment
+ *            fates?: Record<string, [number, string, string][]>, viewpoint?: string, mark?: Mark}} Moment
  *     The speed is the chosen one, even while the run is paused. It is 0 at a step or a caption.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  * @typedef {Moment & {scene: Scene}} View
@@ -120,7 +120,7 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], cuts: [],
-    losses: [], cards: [], usual: [], captions: [], sentences: [], steps: [], requests: []};
+    violated: [], cards: [], usual: [], captions: [], sentences: [], steps: [], requests: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -136,7 +136,7 @@ function extend(before, piece) {
     }
     return track;
   };
-  for (const name of /** @type {const} */ (["packets", "summary", "cuts", "losses", "cards", "usual", "captions",
+  for (const name of /** @type {const} */ (["packets", "summary", "cuts", "violated", "cards", "usual", "captions",
     "sentences", "steps"]))
     append(film[name], piece[name]);
   for (const row of piece.requests) film.requests.push(row);
@@ -208,15 +208,4 @@ function seconds(time) {
  */
 function filled(text, ...values) {
   return text.replace(/%(\d)/g, (_, place) => String(values[place - 1]));
-}
-
-/**
- * Whether a node still has a write that the cluster has lost.
- * @param {{film: Film, frame: number}} view
- * @param {FilmNode} node
- * @param {number} index
- */
-function isLost({film, frame}, node, index) {
-  const pairs = rowAt(film.losses, frame).slice(1);
-  return pairs.some((place, i) => i % 2 === 0 && film.nodes[place] === node && pairs[i + 1] === index);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The grid of all logs, and below it what the scene says about the focus. It follows ui/logs.
-/* global byId, countWhile, html, isLost, labels, newsAt, rowAt, termClass */
+/* global byId, countWhile, html, labels, newsAt, rowAt, termClass */
 /* exported drawLogs */
 "use strict";
 
@@ -52,8 +52,7 @@ function logRow(view, node, columns) {
       const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
       const entry = cell.appendChild(entryBox(view, `entry ${status}`, term, words));
       entry.classList.toggle("fresh", isJustCommitted(index));
-      entry.classList.toggle("violated", index === rowAt(film.losses, frame)[0]);
-      entry.classList.toggle("lost", isLost(view, node, index));
+      entry.classList.toggle("violated", index === rowAt(film.violated, frame)[0]);
       entry.title = `${index}: ${film.texts[contents || 0]}\n${
         labels[isHearsay ? "hearsay" : index <= committed ? "known" : status]}`;
       Object.assign(entry.dataset, {index, node: node.name});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Draws what stands beside a node: its name and role, its log, its values, and in a challenge its vote.
-/* global isLost, CELL, HEAD, NOTE, PITCH, newsAt, rowAt, svg, termClass */
+/* global CELL, HEAD, NOTE, PITCH, newsAt, rowAt, svg, termClass */
 /* exported drawCell, drawEye, drawLabel, drawNews, filledBy, fittedText, labelOf, widthOfText */
 "use strict";
 
@@ -48,7 +48,7 @@ function fittedText(attributes, text, size, room) {
  * @param {boolean} showsTerm
  */
 function drawCell({term, isCommitted, title, isViolated, isStruck}, {x, y}, showsTerm, width = CELL) {
-  const classes = `cell ${termClass(term)}${isCommitted && !isStruck ? " committed" : ""}`;
+  const classes = `cell ${termClass(term)}${isCommitted ? " committed" : ""}`;
   return svg("g", {class: classes, transform: `translate(${x} ${y})`},
     svg("rect", {x: -width / 2, y: -CELL / 2, width, height: CELL, rx: 3}),
     showsTerm ? fittedText({x: title ? (CELL - width) / 2 : 0}, String(term || "?"), 13, CELL - 1) : "",
@@ -122,14 +122,14 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
     .flatMap(([name, text]) => text ? film.texts[text].split("\n").map(line => [name, line]) : []).slice(0, 2);
   const hasRow = wantsRow && film.hasLogs && !boxes;
   const strip = hasRow ? stripOf(view, node, Math.max(cells, label.width / PITCH)) : [];
-  const [violated] = rowAt(film.losses, frame);
+  const [violated] = rowAt(film.violated, frame);
   let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));
   const pieces = strip.map(each => {
     const {index, kind, words, width} = each;
     left += width * PITCH;
     return {...each, x: left - width * PITCH / 2 - (PITCH - CELL) / 2, cell: kind !== "entry" ? undefined : {index,
       term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
-      title: words, isViolated: index === violated, isStruck: isLost(view, node, index)}};
+      title: words, isViolated: index === violated}};
   });
   const hidesNotes = cells === 0 && strip.length > 0;
   // Where it has no line of its own, a follower's vote or a message's age takes the place of the role.

@@ -143,6 +143,7 @@ void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
                   colorOf(side), side.hasMajority == true ? GoodSoft : FaultSoft);
     for (const Notice& notice : picture.notices) {
         const auto [edge, ground] = notice.kind == Notice::Kind::Violation ? std::pair(Alarm, AlarmSoft)
+            : notice.kind == Notice::Kind::Machines                        ? std::pair(Alarm, Raised)
             : notice.kind == Notice::Kind::RulesOff                        ? std::pair(Fault, FaultSoft)
             : notice.kind == Notice::Kind::Neutral                         ? std::pair(Border, Canvas)
                                                                            : std::pair(Accent, Raised);

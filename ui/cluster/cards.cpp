@@ -121,8 +121,8 @@ void Cards::addNotices(const Picture& picture, bool areNeutral)
         if ((notice.kind == Notice::Kind::Neutral) != areNeutral)
             continue;
         Card card{.owner = Owner::Notice, .number = i, .forms = {}};
-        // The counts of joint consensus are a table, whose lines must not wrap.
-        const bool wraps = notice.kind != Notice::Kind::Members;
+        // The counts of joint consensus and the state machines are tables, whose lines must not wrap.
+        const bool wraps = notice.kind != Notice::Kind::Members && notice.kind != Notice::Kind::Machines;
         for (const double share : wraps ? std::vector{0.42, 0.33, 0.26} : std::vector{1.0})
             card.forms.push_back(formOf(notice.words, fontOf(notice.kind), share, Nearness::Anywhere));
         card.inBand = formOf(notice.words, fontOf(notice.kind), 1, Nearness::Anywhere);

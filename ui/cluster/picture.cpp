@@ -2,7 +2,6 @@
 #include "ui/cluster/picture.h"
 
 #include "raftcore/analysis/index/judge.h"
-#include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/consensus/rulebook.h"
@@ -392,7 +391,6 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
 void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters& letters, const Look& look)
 {
     const Index violated = scene::violatedIndexOf(state);
-    const scene::LostWrites lost(state);
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         NodeShape& shape = picture.nodes[i];
         if (look.votes)
@@ -400,11 +398,9 @@ void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters&
         if (letters.cells == 0 || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
             continue;
         addLog(shape, state.nodes[i], letters, violated);
-        const std::vector<Index> lostHere = lost.keptBy(state.nodes[i]);
         for (Cell& cell : shape.log) {
             cell.inferred = look.infersCommits && isCommitInferred(state.nodes[i], cell.index);
-            cell.isLost = std::ranges::count(lostHere, cell.index) > 0;
-            cell.committed = cell.committed && !cell.inferred && !cell.isLost;
+            cell.committed = cell.committed && !cell.inferred;
         }
         addLogNews(shape, look.news, letters);
     }

@@ -44,7 +44,6 @@ struct Cell { // one entry of the small log under a node
     bool showsTerm = false;
     QString title{};         // of a configuration
     bool isViolated = false; // a property was violated at its index
-    bool isLost = false;     // see scene::LostWrites
     friend bool operator==(const Cell&, const Cell&) = default;
 };
 

@@ -148,18 +148,16 @@ void ClusterPainter::drawCell(QPainter& painter, const Cell& cell, bool showsTer
             drawWithSubscript(painter, cell.rect.adjusted(number.width() * 0.9, 0, -2, 0), cell.title);
         }
     }
-    if (cell.isViolated || cell.isLost) {
+    if (cell.isViolated) {
         painter.setPen(QPen(m_theme.color(ColorRole::Alarm), 2.2));
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(cell.rect.adjusted(-1.6, -1.6, 1.6, 1.6), corner + 1, corner + 1);
-        if (cell.isLost)
-            painter.drawLine(cell.rect.bottomLeft(), cell.rect.topRight());
     }
 }
 
 void ClusterPainter::stampCell(QPainter& painter, const Cell& cell, bool showsTerm)
 {
-    if (m_shapesOnly || cell.entry || cell.isViolated || cell.isLost)
+    if (m_shapesOnly || cell.entry || cell.isViolated)
         return drawCell(painter, cell, showsTerm);
     QString key = cell.title + QString::number(cell.term.value());
     for (const bool flag : {cell.committed, cell.durable, cell.inferred, cell.showsTerm, showsTerm})

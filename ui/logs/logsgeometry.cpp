@@ -2,7 +2,6 @@
 #include "ui/logs/logsgeometry.h"
 
 #include "raftcore/analysis/narration/logstrip.h"
-#include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 
 #include <algorithm>
@@ -141,7 +140,6 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     for (Index i = layout.first; i <= layout.last; i = i.next())
         layout.ticks.emplace_back(i, leftOf(i, m, scrollX) + m.cellWidth / 2);
 
-    const scene::LostWrites lost(state);
     const bool isLong = lastIndexOf(state).value() > longLog;
     double top = m.headerHeight - scrollY;
     layout.footerTop = std::min(m.headerHeight + static_cast<double>(state.nodes.size()) * m.rowHeight, viewport.height() - m.footer());
@@ -161,7 +159,6 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             layout.rows.push_back(std::move(row));
             continue;
         }
-        const std::vector<Index> lostHere = lost.keptBy(node);
         const Index to = std::min(layout.last, node.log.lastIndex());
         for (Index i = std::max(layout.first, node.log.firstIndex()); i <= to; i = i.next()) {
             CellShape cell;
@@ -169,8 +166,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             cell.term = node.log.at(i)->term;
             cell.rect = cellAt(i, row.top, m, scrollX);
             cell.configures = node.log.at(i)->type == EntryType::Configuration;
-            cell.isLost = std::ranges::count(lostHere, i) > 0;
-            cell.committed = i <= node.commitIndex && !cell.isLost;
+            cell.committed = i <= node.commitIndex;
             cell.durable = i <= node.durableIndex;
             if (m.notation.command != Notation::Command::None)
                 cell.entry = node.log.at(i);
@@ -205,7 +201,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
 
 std::vector<CellShape> runsOf(const std::vector<CellShape>& cells)
 {
-    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.isLost); };
+    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures); };
     std::vector<CellShape> runs;
     for (const CellShape& cell : cells) {
         if (!runs.empty() && !cell.configures && lookOf(runs.back()) == lookOf(cell))

@@ -28,7 +28,6 @@ struct CellShape {
     bool configures = false; // the members change with it
     raft::EntryPtr entry; // where there is room for its words
     raft::position::Fate fate = raft::position::Fate::Undecided; // which has no mark
-    bool isLost = false; // see scene::LostWrites
     bool repeatsTerm = false; // It continues a run of its term, which has named it.
 };
 

@@ -235,13 +235,6 @@ void LogsPainter::drawCell(const CellShape& cell) const
         m_sprites->draw(m_painter, cell, [&](QPainter& on) { LogsPainter(on, m_theme, m_measures, m_size, {}).drawBody(cell); });
     else
         drawBody(cell);
-    if (cell.isLost) {
-        const double corner = m_theme.size(SizeRole::RadiusSmall);
-        m_painter.setPen(QPen(m_theme.color(ColorRole::Alarm), 2.2));
-        m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(cell.rect, corner, corner);
-        m_painter.drawLine(cell.rect.bottomLeft(), cell.rect.topRight());
-    }
 }
 
 void LogsPainter::drawChoice(const CellShape& cell, const raft::NodeId& node) const

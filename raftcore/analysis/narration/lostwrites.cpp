@@ -52,6 +52,42 @@ bool isWriteLost(const ClientRequestView& write, const ClusterState& state)
     });
 }
 
+std::optional<std::string> valueAt(const NodeState& node, const std::string& key)
+{
+    return node.keyValues->contains(key) ? std::optional(node.keyValues->at(key)) : std::nullopt;
+}
+
+std::optional<DisputedKey> disputeAbout(const ClientRequestView& write, const ClusterState& state)
+{
+    constexpr std::string_view verb = "set ";
+    const std::string& command = write.request.entries.back();
+    const std::size_t space = command.find(' ', verb.size());
+    if (!command.starts_with(verb) || space == std::string::npos)
+        return std::nullopt;
+    const std::string key = command.substr(verb.size(), space - verb.size());
+    const std::string written = command.substr(space + 1);
+    const auto isPastIt = [&write](const NodeState& node) {
+        return node.up && node.keyValuesKnown && node.lastApplied >= indexOfAcceptedWrite(write);
+    };
+    const auto holder = std::ranges::find_if(
+        state.nodes, [&](const NodeState& node) { return isPastIt(node) && valueAt(node, key) == written; });
+    if (holder == state.nodes.end())
+        return std::nullopt;
+    DisputedKey dispute{key, {{written, {}}}};
+    for (const NodeState& node : state.nodes) {
+        const std::optional<std::string> value = valueAt(node, key);
+        // A node that is further than the holder may just have applied a later write to that key.
+        if (!isPastIt(node) || (value && value != written && node.lastApplied != holder->lastApplied))
+            continue;
+        const auto group = std::ranges::find(dispute.groups, value, &DisputedKey::Group::value);
+        if (group != dispute.groups.end())
+            group->nodes.push_back(node.id);
+        else
+            dispute.groups.push_back({value, {node.id}});
+    }
+    return dispute.groups.size() > 1 ? std::optional(dispute) : std::nullopt;
+}
+
 } // namespace
 
 LostWrites::LostWrites(const ClusterState& state) : m_state(state)
@@ -78,16 +114,6 @@ bool LostWrites::has(const ClientRequestView& write) const
     return std::ranges::count(m_writes, &write) > 0;
 }
 
-std::vector<Index> LostWrites::keptBy(const NodeState& node) const
-{
-    std::vector<Index> indexes;
-    for (const ClientRequestView* write : m_writes) {
-        if (entryOfWrite(*write, node) != nullptr)
-            indexes.push_back(indexOfAcceptedWrite(*write));
-    }
-    return indexes;
-}
-
 const ClientRequestView* LostWrites::missedBy(const ClientRequestView& read) const
 {
     const std::string& query = read.request.query;
@@ -104,6 +130,15 @@ const ClientRequestView* LostWrites::missedBy(const ClientRequestView& read) con
             return write;
     }
     return nullptr;
+}
+
+std::optional<DisputedKey> LostWrites::disputedKey() const
+{
+    for (const ClientRequestView* write : m_accepted) {
+        if (std::optional<DisputedKey> dispute = disputeAbout(*write, m_state))
+            return dispute;
+    }
+    return std::nullopt;
 }
 
 bool findsNoKey(const ClientRequestView& read)

@@ -5,8 +5,17 @@
 
 namespace ui::scene {
 
+struct DisputedKey {
+    struct Group {
+        std::optional<std::string> value; // none = their state machines lack the key
+        std::vector<raft::NodeId> nodes;
+    };
+    std::string key;
+    std::vector<Group> groups; // at least two; the first has the write
+};
+
 // The writes that a client saw accepted, and that a broken Raft has lost since: no leader of the newest term has them,
-// or no node has them. A node that has committed such an entry keeps it, so the views must mark it. The state must outlive this.
+// or no node has them. The state must outlive this.
 class LostWrites {
 public:
     explicit LostWrites(const raft::trace::ClusterState& state);
@@ -16,10 +25,11 @@ public:
         return m_writes.empty() ? nullptr : m_writes.front();
     }
     [[nodiscard]] bool has(const raft::trace::ClientRequestView& write) const;
-    [[nodiscard]] std::vector<raft::Index> keptBy(const raft::trace::NodeState& node) const;
     // The accepted write whose key a read has not found, if that is lost or the reader has applied another entry in its place.
     [[nodiscard]] const raft::trace::ClientRequestView* missedBy(
         const raft::trace::ClientRequestView& read) const;
+    // What the nodes hold for the key of a write that only some of them have applied, although all are past its index.
+    [[nodiscard]] std::optional<DisputedKey> disputedKey() const;
 
 private:
     const raft::trace::ClusterState& m_state;

@@ -85,6 +85,20 @@ Text violationNotice(const ClusterState& state)
         : SceneTr::tr("Property violated at index %1: %2").arg(text::of(violated->index), property);
 }
 
+Text machinesNotice(const ClusterState& state)
+{
+    const std::optional<DisputedKey> dispute = LostWrites(state).disputedKey();
+    if (!dispute)
+        return {};
+    const Text key = text::plain(dispute->key, 8);
+    TextList lines{SceneTr::tr("The state machines differ")};
+    for (const auto& [value, nodes] : dispute->groups)
+        lines.push_back(value ? SceneTr::tr("%1: %2 = %3", "nodes, a key, its value")
+                                    .arg(namesOf(nodes), key, text::plain(*value, 8))
+                              : SceneTr::tr("%1: no %2", "nodes, a key").arg(namesOf(nodes), key));
+    return Text::join(lines, "\n");
+}
+
 // A leader counts the acknowledgments of the entry that it must commit next, as it knows them.
 Text jointNotice(const ClusterState& state, bool knowsProgress)
 {

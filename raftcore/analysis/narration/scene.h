@@ -36,6 +36,7 @@ Text withMajority(const Text& count, std::size_t needed, std::size_t voters); //
 const raft::trace::Violated* violationIn(const raft::trace::ClusterState& state);
 Text namesOf(std::span<const raft::NodeId> nodes); // few enough for a card
 Text violationNotice(const raft::trace::ClusterState& state);
+Text machinesNotice(const raft::trace::ClusterState& state); // a title, and a line for each value of one key
 Text jointNotice(const raft::trace::ClusterState& state, bool knowsProgress); // three lines
 
 // The pictures write what follows the "C" as a subscript.

@@ -64,6 +64,8 @@ private:
 
         const std::vector<const ClientRequestView*> lesser = addRequests();
         addSides();
+        addNotice(Notice::Kind::Machines, machinesNotice(m_state),
+                  maxCardLabels + 1); // The loss has two rows.
         addNotice(Notice::Kind::Neutral, m_viewing.remark, maxCardLabels);
         for (const ClientRequestView* asked : lesser) {
             if (take(maxCardLabels))

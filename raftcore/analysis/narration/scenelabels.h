@@ -50,7 +50,7 @@ struct Viewing {
 
 // A cluster that is not quite Raft says so in its picture, and so in every screenshot.
 struct Notice {
-    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral, Viewpoint };
+    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral, Viewpoint, Machines };
     Kind kind = Kind::Neutral;
     Text words;
 };

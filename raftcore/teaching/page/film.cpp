@@ -6,7 +6,6 @@
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/analysis/narration/logstrip.h"
-#include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
@@ -363,7 +362,7 @@ private:
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootCuts();
-        shootLosses();
+        m_violated.set(frame(), {whole(ui::scene::violatedIndexOf(m_state).value())});
         const NodeState* leader = leaderInForce(m_state);
         m_summary.set(
             frame(),
@@ -402,7 +401,7 @@ private:
                               {"open", open.take()},
                               {"summary", m_summary.take()},
                               {"cuts", m_cuts.take()},
-                              {"losses", m_losses.take()},
+                              {"violated", m_violated.take()},
                               {"cards", m_cards.take()},
                               {"usual", m_usual.take()},
                               {"captions", m_captions.take()},
@@ -599,17 +598,6 @@ private:
         m_cuts.set(frame(), cuts);
     }
 
-    void shootLosses()
-    {
-        Row row{whole(ui::scene::violatedIndexOf(m_state).value())};
-        const ui::scene::LostWrites lost(m_state);
-        for (const NodeState& node : m_state.nodes) {
-            for (const Index index : lost.keptBy(node))
-                row.insert(row.end(), {placeOf(node.id), whole(index.value())});
-        }
-        m_losses.set(frame(), row);
-    }
-
     void followAll()
     {
         for (const auto& packet : m_state.inFlight)
@@ -702,7 +690,7 @@ private:
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasCardNews = false;
     bool m_hasLabels = false; // in the last scene
-    Track m_summary, m_cuts, m_losses, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
+    Track m_summary, m_cuts, m_violated, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;
     trace::Event m_stepEvent;          // its first

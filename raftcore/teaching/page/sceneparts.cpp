@@ -41,7 +41,7 @@ bool isDrawn(const trace::ActiveFault& active)
 
 Values noticesIn(const Scene& scene)
 {
-    constexpr std::array ids{"violation", "", "joint", "faults", "viewpoint"}; // by kind
+    constexpr std::array ids{"violation", "", "joint", "faults", "viewpoint", "machines"}; // by kind
     Values notices;
     for (const ui::scene::Notice& notice : scene.notices)
         notices.emplace_back(Values{ids.at(static_cast<std::size_t>(notice.kind)), notice.words});
