@@ -7,8 +7,9 @@
 /**
  * @typedef {{do: string, what: string, node: string, reaches?: string[], packet?: number}} Move
  * @typedef {{move: Move, title: string, obstacle: string, asksWhomItReaches: boolean}} Offer
- * @typedef {{offers: Offer[][], moves: number, score: string, message: string, isBetweenMoves: boolean}} Standing
- *     It has the offers of each node.
+ * @typedef {{offers: Offer[][], moves: number, score: string, message: string, isBetweenMoves: boolean,
+ *     mark: Mark | null}} Standing
+ *     It has the offers of each node. The mark is on the node that the true rule would have stopped.
  */
 
 class ChallengePanel extends ExercisePanel {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
 /* global RADIUS, byId, drawArrows, drawCenters, drawEye, drawLabel, drawMessages, drawNews, filledBy, html, isPhone,
-   labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass */
+   labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass, widthOfText */
 /* exported Picture, legendOfRoles */
 "use strict";
 
@@ -133,6 +133,23 @@ function drawPreview({film, sender, highlight}, places) {
 }
 
 /**
+ * A ring around the node that the true rule would have stopped, with a few words across its lower edge.
+ * @param {View} view
+ * @param {Place[]} places
+ * @param {number} stageWidth
+ */
+function drawMark({film, mark}, places, stageWidth) {
+  const place = mark && places[film.nodes.findIndex(node => node.name === mark.node)];
+  if (!mark || !place) return "";
+  const [width, height] = [widthOfText(mark.label, 12) + 10, 17];
+  const x = Math.max(width / 2, Math.min(place.x, stageWidth - width / 2));
+  const y = place.y + Math.max(place.radius - height / 2, height);
+  return svg("g", {class: "refused"}, svg("circle", {cx: place.x, cy: place.y, r: place.radius + 2}),
+    svg("rect", {x: x - width / 2, y: y - height / 2, width, height, rx: 5}),
+    svg("text", {x, y, "font-size": 12}, mark.label));
+}
+
+/**
  * @param {View} view
  * @param {FilmNode} node
  * @param {Place} place
@@ -244,7 +261,7 @@ class Picture {
     const hasRows = shows("logs") && (isAskedFor || !this.areLogsInView);
     this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, hasRows));
     const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
-      ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender,
+      ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender, view.mark,
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
@@ -259,7 +276,7 @@ class Picture {
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
     const {below, above} = drawCenters(centers, ring);
     this.still.replaceChildren(...below, drawSides(scene, this.points), drawLinks(view, this.points), ...above,
-      ...drawPreview(view, this.points), ...drawn);
+      ...drawPreview(view, this.points), ...drawn, drawMark(view, this.points, this.stage.width));
   }
 
   /**

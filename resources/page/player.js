@@ -612,6 +612,7 @@ class Player {
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || seesOtherwise || step !== drawn.step || frame !== drawn.frame || told !== drawn.told;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
+    if (challenge && challenge.standing.mark && !challenge.isAsking) moment.mark = challenge.standing.mark;
     if (hasChanged) this.viewpoint.takeStill(moment, ahead);
     if (!this.scene || (hasChanged && !this.viewpoint.still)) this.scene = this.sceneOf(moment);
     const view = this.viewpoint.viewOf(moment) || {...moment, scene: this.scene};

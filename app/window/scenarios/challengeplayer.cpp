@@ -152,12 +152,21 @@ void ChallengePlayer::arrange()
 void ChallengePlayer::showPreview()
 {
     const Move move = m_pad->isHidden() ? Move() : m_pad->composedMove();
-    if (!std::exchange(m_hasPreview, !move.node.isEmpty()) && move.node.isEmpty())
+    const std::optional<raft::harm::RefusedStep> refused = m_game && !m_panel.areQuestionsShown()
+        ? raft::harm::refusedStepOf(*m_game, m_context.session.state())
+        : std::nullopt;
+    const bool hadOverlay = std::exchange(m_hasPreview, !move.node.isEmpty()) || m_hasMark;
+    m_hasMark = refused.has_value();
+    if (!hadOverlay && !m_hasPreview && !m_hasMark)
         return;
     Spotlight preview{.highlight = move.reaches, .sender = move.node};
     if (m_hasPreview) {
         preview.highlight.push_back(move.node);
         m_context.session.select(ui::NodeRef{move.node});
+    }
+    if (refused) {
+        preview.marked = refused->node;
+        preview.mark = refused->label;
     }
     preview.showIn(m_context);
 }

@@ -59,6 +59,7 @@ private:
     Phase m_phase = Phase::Closed;
     std::uint64_t m_playedOut = 0; // the length of the trace after the latest playOut()
     bool m_hasPreview = false;     // The picture has one overlay, which lessons use too.
+    bool m_hasMark = false;        // That overlay marks the step that the true rule would have refused.
     QString m_hint;
     raft::Job m_hintSearch;
 };

@@ -104,6 +104,22 @@ void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, 
     painter.drawEllipse(node.center, radius, radius);
 }
 
+// The words stand across the lower edge of the disc, where they hide neither its term nor its crown.
+void drawMark(QPainter& painter, const NodeShape& node, const QString& words, const ui::Theme& theme)
+{
+    painter.setPen(QPen(theme.color(ui::ColorRole::Alarm), theme.scaled(3)));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawEllipse(node.center, node.radius * 1.1, node.radius * 1.1);
+    painter.setFont(theme.font(ui::FontRole::SmallStrong));
+    QRectF box(QPointF(), painter.fontMetrics().size(0, words) + QSizeF(theme.scaled(10), 2));
+    box.moveCenter(node.center + QPointF(0, std::max(node.radius - (box.height() / 2), box.height())));
+    painter.setPen(QPen(theme.color(ui::ColorRole::Alarm), 1.5));
+    painter.setBrush(theme.color(ui::ColorRole::Raised));
+    painter.drawRoundedRect(box, 5, 5);
+    painter.setPen(theme.color(ui::ColorRole::Text));
+    painter.drawText(box, Qt::AlignCenter, words);
+}
+
 void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape& to, const ui::Theme& theme)
 {
     const QLineF line(from.center, to.center);
@@ -154,6 +170,8 @@ void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trac
         if (const auto* own = state.node(node.id); own && parts && parts->contains(QLatin1String("values")))
             drawFirstValue(painter, node, *own->keyValues, theme);
     }
+    if (const NodeShape* node = picture.node(marked))
+        drawMark(painter, *node, mark, theme);
 }
 
 void Spotlight::showIn(const WindowContext& context) const
@@ -162,7 +180,7 @@ void Spotlight::showIn(const WindowContext& context) const
         place == Place::Elsewhere && !parts
             ? std::nullopt
             : std::optional(ui::ClusterView::Caption{highlight, place == Place::AtCaption, hasRows()}));
-    if (!parts && highlight.empty() && !isAsking)
+    if (!parts && highlight.empty() && !isAsking && marked.isEmpty())
         return context.picture.setRetouch({}, {});
     context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
                                [*this, &context](QPainter& painter, const Picture& picture) {

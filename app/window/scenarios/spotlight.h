@@ -33,6 +33,8 @@ struct Spotlight {
     bool isAsking = false; // A question is open, so the picture does not say who has a majority.
     raft::NodeId sender{}; // Arrows lead from it to the other highlighted nodes.
     Place place = Place::Elsewhere;
+    raft::NodeId marked{}; // It gets a red ring, …
+    QString mark{};        // … with these words.
 
     static Spotlight of(const raft::scenario::Moment& moment);
     [[nodiscard]] std::optional<bool> hasRows() const; // of entries, beside the nodes

@@ -49,6 +49,16 @@ Text purposeOfMove(const Game& game, std::size_t number)
         : HarmTr::tr("%1 then leads term %2, and only a leader can add entries.").arg(node, term);
 }
 
+// The first move that does harm, once the playhead has reached that harm; else null.
+const Game::Turn* harmShownIn(const Game& game, const trace::ClusterState& state)
+{
+    const auto harmful =
+        std::ranges::find_if(game.turns(), [](const Game::Turn& each) { return each.incident.has_value(); });
+    const bool isShown = std::ranges::any_of(
+        state.violations, [](const trace::Violated& each) { return check::realHarmOf(each).has_value(); });
+    return harmful != game.turns().end() && isShown ? &*harmful : nullptr;
+}
+
 } // namespace
 
 Result<Ok> checkChallenge(const scenario::Scenario& challenge)
@@ -117,12 +127,7 @@ Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
         return HarmTr::tr(
             "You are the network. Click a node in the picture, and then the nodes that hear it.");
     const Game::Turn& turn = game.turns().back();
-    const auto harmful =
-        std::ranges::find_if(game.turns(), [](const Game::Turn& each) { return each.incident.has_value(); });
-    if (harmful != game.turns().end()
-        && std::ranges::any_of(state.violations, [](const trace::Violated& each) {
-               return check::realHarmOf(each).has_value();
-           })) {
+    if (const Game::Turn* harmful = harmShownIn(game, state)) {
         const Text loss = turn.move.isEnding ? wordsOfLoss(state) : Text();
         if (turn.move.isEnding && loss.isEmpty())
             return twoSentences(harmful->harm, HarmTr::tr("What follows: %1").arg(turn.sentence));
@@ -134,6 +139,14 @@ Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
     const Text breach =
         state.violationCount > 0 ? HarmTr::tr("A rule is violated, but no harm is done yet.") : Text();
     return move + "\n" + twoSentences(turn.outcome, breach);
+}
+
+std::optional<RefusedStep> refusedStepOf(const Game& game, const trace::ClusterState& state)
+{
+    const Parting parting = harmShownIn(game, state) != nullptr ? whatRaftWouldDo(game) : Parting();
+    if (parting.move == 0)
+        return std::nullopt;
+    return RefusedStep{parting.node, HarmTr::tr("wrong in move %1", "a mark on a node").arg(parting.move)};
 }
 
 Text wordsOfScore(std::uint64_t moves, std::uint64_t par)

@@ -20,6 +20,12 @@ std::unique_ptr<Game> gameAfter(const std::vector<Move>& moves, const cluster::L
 bool isBetweenMoves(const trace::ClusterState& state);
 // What the latest move did, and after harm also what Raft would have done. Before the first move, it says how to play.
 Text wordsOfLastMove(const Game& game, const trace::ClusterState& state);
+// The picture's mark on the node that the true rule would have stopped. There is none until harm is done.
+struct RefusedStep {
+    NodeId node;
+    Text label;
+};
+std::optional<RefusedStep> refusedStepOf(const Game& game, const trace::ClusterState& state);
 Text wordsOfScore(std::uint64_t moves, std::uint64_t par);
 
 struct Hint {

@@ -15,9 +15,12 @@ constexpr std::uint64_t maxWorkOfEnding = 400'000;
 
 constexpr std::chrono::milliseconds pauseBeforeEnding(20); // That is a second for the player to see the harm.
 
-// The index of the first committed write that a node lacks, or 0.
+// The index of the first committed write that a node surely lacks, or 0. A node that has deleted a committed entry may
+// still have the write in its state machine.
 std::size_t missedWrite(const Model& model, const World& world, std::size_t node)
 {
+    if (model.nodeAt(world, node).raft.hasDeletedCommitted())
+        return 0;
     const Terms& log = model.nodeAt(world, node).log;
     const Terms& committed = model.committed(world);
     for (std::size_t i = 0; i < committed.size(); ++i) {
@@ -70,12 +73,12 @@ std::optional<PackedMove> answeredRead(Model& model, const World& world, bool mu
     return readAtWrongFollower(model, world);
 }
 
-// Plays the moves before such a read, and returns the read. Crashes are always among the moves, because a node gives up
-// an entry that it has committed only after a restart.
+// Plays the moves before such a read, and returns the read. Crashes come last, because they empty the state machines that
+// the ending is to show.
 std::optional<PackedMove> playUpToRead(Game& game, bool mustMiss)
 {
-    for (const bool withLateMessages : {false, true}) {
-        Search search = game.searchFromHere(MoreMoves{!withLateMessages, withLateMessages});
+    for (const MoreMoves more : {MoreMoves{}, MoreMoves{.lateMessages = true}, MoreMoves{.disks = true}}) {
+        Search search = game.searchFromHere(more);
         search.ignoreHarm();
         for (std::size_t visit = 0; visit < search.worlds(); ++visit) {
             if (const std::optional<PackedMove> read =

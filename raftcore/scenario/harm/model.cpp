@@ -62,6 +62,8 @@ struct RaftDigest {
                            raft.currentTerm().value(), raft.commitIndex().value(), raft.role(),
                            node.isStalled, node.disk.currentTerm.value(), node.disk.commitIndex.value(),
                            raft.durableIndex().value(), disk.isDurable(disk.ofTermAndVote()));
+        if (raft.hasDeletedCommitted()) // Its log no longer tells what its state machine has.
+            digest.own = mixed(digest.own, raft.lastApplied().value());
         harm::Hash exact = mixed(digest.own, raft.id().hash());
         for (const NodeId& id : raft.configuration().voters) {
             harm::Hash about = mixed(2, raft.votedFor() == id, node.disk.votedFor == id);

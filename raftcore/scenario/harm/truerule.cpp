@@ -7,27 +7,87 @@
 #include "raftcore/trace/history.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace raft::harm {
 
 namespace {
 
-Text wordsOfLostElection(const Game& changed, const Game& real, std::size_t winner)
+// The words are about the latest move of the game with the true rule.
+Parting partingAt(const Game& real, std::size_t node, Text words)
+{
+    return {real.turns().size(), std::move(words), real.raftAt(node).id()};
+}
+
+// A node of the latest move that waits for its stalled disk, if the changed nodes lack the rule that makes it wait.
+std::optional<std::size_t> waiterForDisk(const Game& changed, const Game& real, Rule rule)
+{
+    for (std::size_t node = 0; node < real.model().size(); ++node) {
+        const Raft& raft = real.raftAt(node);
+        if (!changed.raftAt(node).rules().isOn(rule) && real.turns().back().packed.reaches(node)
+            && raft.lastDurable() < raft.lastWrite())
+            return node;
+    }
+    return std::nullopt;
+}
+
+Parting partingOfLeader(const Game& changed, const Game& real, std::size_t winner)
 {
     const std::size_t move = real.turns().size();
     const NodeId id = real.raftAt(winner).id();
+    if (move > 1 && real.model().leads(real.turns()[move - 2].after, winner))
+        return partingAt(real, winner,
+                         HarmTr::tr("With the true rule, %1 would have become a follower in move %2, because "
+                                    "it saw a higher term.")
+                             .arg(nameOf(winner), move));
     for (std::size_t node = 0; node < real.model().size(); ++node) {
         const Raft& voter = real.raftAt(node);
+        const Raft& changedVoter = changed.raftAt(node);
         // A vote that a changed line has cleared again was for the winner too.
-        const bool hasVoted = changed.raftAt(node).votedFor() == id
-            || changed.raftAt(node).rules().isOn(Rule::AppendClearsVote);
-        if (hasVoted && voter.votedFor() != id
-            && std::ranges::count(real.turns().back().move.reaches, voter.id()) > 0
-            && voter.currentTerm() == changed.raftAt(winner).currentTerm())
-            return HarmTr::tr("With the true rule, %1 would have denied %2 its vote in move %3.")
-                .arg(nameOf(node), nameOf(winner), move);
+        const bool hasVoted = changedVoter.votedFor() == id
+            || (changedVoter.rules().isOn(Rule::AppendClearsVote) && !changedVoter.votedFor());
+        if (!hasVoted || voter.votedFor() == id || !real.turns().back().packed.reaches(node)
+            || voter.currentTerm() != changed.raftAt(winner).currentTerm())
+            continue;
+        const Text words = voter.votedFor()
+            ? HarmTr::tr("With the true rule, %1 would have denied %2 its vote in move %3, because it had "
+                         "already voted in that term.")
+            : HarmTr::tr("With the true rule, %1 would have denied %2 its vote in move %3, because its own "
+                         "log was more up-to-date.");
+        return partingAt(real, node, words.arg(nameOf(node), nameOf(winner), move));
     }
-    return HarmTr::tr("With the true rule, %1 would not lead after move %2.").arg(nameOf(winner), move);
+    if (const std::optional<std::size_t> waiter = waiterForDisk(changed, real, Rule::DurableVote))
+        return partingAt(
+            real, *waiter,
+            HarmTr::tr("With the true rule, %1 would have waited in move %2 until its vote was on its disk.")
+                .arg(nameOf(*waiter), move));
+    return partingAt(real, winner,
+                     HarmTr::tr("With the true rule, %1 would not have won in move %2, because it lacked the "
+                                "votes of a majority.")
+                         .arg(nameOf(winner), move));
+}
+
+// The changed node has committed more than the real one.
+Parting partingOfCommit(const Game& changed, const Game& real, std::size_t node)
+{
+    const std::size_t move = real.turns().size();
+    const Raft& raft = changed.raftAt(node);
+    const std::uint64_t entry = real.raftAt(node).commitIndex().next().value();
+    for (const Rule rule : {Rule::DurableEntries, Rule::OwnDiskCounts}) {
+        if (const std::optional<std::size_t> waiter = waiterForDisk(changed, real, rule))
+            return partingAt(real, *waiter,
+                             HarmTr::tr("With the true rule, %1 would have waited in move %2 until entry %3 "
+                                        "was on its disk.")
+                                 .arg(nameOf(*waiter), move, entry));
+    }
+    Text words = HarmTr::tr("With the true rule, %1 would not have committed entry %2 in move %3, because "
+                            "no majority had confirmed it.");
+    if (raft.role() != Role::Leader)
+        words = HarmTr::tr("With the true rule, %1 would not have committed entry %2 in move %3.");
+    else if (raft.log().termAt(raft.commitIndex()) != raft.currentTerm())
+        words = HarmTr::tr("With the true rule, %1 would not have committed entry %2 in move %3, because "
+                           "that entry is from an earlier term.");
+    return partingAt(real, node, words.arg(nameOf(node), entry, move));
 }
 
 Text wordsOfOtherLog(const Game& real, std::size_t node)
@@ -46,30 +106,38 @@ Text wordsOfOtherLog(const Game& real, std::size_t node)
               .arg(nameOf(node), real.turns().size(), Text::join(terms, " "));
 }
 
-// What a person would see in the real run that the changed one does not have. It is empty if they look the same.
-Text differenceOfGames(const Game& changed, const Game& real, std::size_t move)
+// What a person would see in the real run that the changed one does not have, if they do not look the same.
+std::optional<Parting> differenceOfGames(const Game& changed, const Game& real)
 {
-    const std::size_t size = real.model().size();
-    for (std::size_t node = 0; node < size; ++node) {
-        const Raft& one = changed.raftAt(node);
-        const Raft& other = real.raftAt(node);
-        if (one.role() == Role::Leader && other.role() != Role::Leader)
-            return wordsOfLostElection(changed, real, node);
-        if (one.role() != Role::Leader && other.role() == Role::Leader)
-            return HarmTr::tr("With the true rule, %1 would have won in move %2.").arg(nameOf(node), move);
+    const std::size_t move = real.turns().size();
+    std::vector<std::size_t> nodes(real.model().size());
+    std::iota(nodes.begin(), nodes.end(), 0);
+    for (const std::size_t node : nodes) {
+        const bool leads = changed.raftAt(node).role() == Role::Leader;
+        if (leads == (real.raftAt(node).role() == Role::Leader))
+            continue;
+        if (leads)
+            return partingOfLeader(changed, real, node);
+        return partingAt(
+            real, node,
+            HarmTr::tr("With the true rule, %1 would have won in move %2.").arg(nameOf(node), move));
     }
-    for (std::size_t node = 0; node < size; ++node) {
+    // Leaders come first, because a follower may only have passed on their mistake.
+    std::ranges::stable_partition(
+        nodes, [&real](std::size_t node) { return real.model().leads(real.world(), node); });
+    for (const std::size_t node : nodes) {
         const Index one = changed.raftAt(node).commitIndex();
         const Index other = real.raftAt(node).commitIndex();
-        if (one != other)
-            return (one > other
-                        ? HarmTr::tr("With the true rule, %1 would not have committed entry %2 in move %3.")
-                        : HarmTr::tr("With the true rule, %1 would have committed entry %2 in move %3."))
-                .arg(nameOf(node), std::min(one, other).next().value(), move);
+        if (one > other)
+            return partingOfCommit(changed, real, node);
+        if (one < other)
+            return partingAt(real, node,
+                             HarmTr::tr("With the true rule, %1 would have committed entry %2 in move %3.")
+                                 .arg(nameOf(node), one.next().value(), move));
         if (changed.logAt(node) != real.logAt(node))
-            return wordsOfOtherLog(real, node);
+            return partingAt(real, node, wordsOfOtherLog(real, node));
     }
-    return {};
+    return std::nullopt;
 }
 
 RuleBook withoutDeviations(RuleBook rules)
@@ -112,12 +180,17 @@ Parting whatRaftWouldDo(const Game& game)
     for (const Game::Turn& turn : game.turns()) {
         changed.play(turn.move);
         const std::size_t number = changed.turns().size();
-        if (!playSameMove(real, changed))
+        if (!playSameMove(real, changed)) {
+            const std::size_t sender = turn.move.kind == Kind::LateMessage
+                ? changed.model().packet(changed.turns().back().packed.packet).from
+                : turn.packed.node;
             return {number,
                     HarmTr::tr("With the true rule, the message of move %1 would not have been sent.")
-                        .arg(number)};
-        if (const Text difference = differenceOfGames(changed, real, number); !difference.isEmpty())
-            return {number, difference};
+                        .arg(number),
+                    real.raftAt(sender).id()};
+        }
+        if (const std::optional<Parting> parting = differenceOfGames(changed, real))
+            return *parting;
     }
     return {0, HarmTr::tr("With the true rule, their next attempts would succeed.")};
 }

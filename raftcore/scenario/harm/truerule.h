@@ -8,7 +8,8 @@ namespace raft::harm {
 
 struct Parting {
     std::size_t move = 0; // the first that would have ended differently, from 1; 0 if none
-    Text words;
+    Text words;           // one sentence, in the terms of Figure 2
+    NodeId node{};        // that would have acted differently in that move
 };
 Parting whatRaftWouldDo(const Game& game);
 

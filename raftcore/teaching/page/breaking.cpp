@@ -78,7 +78,11 @@ Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state,
                                             {"asksWhomItReaches", offer.asksWhomItReaches}}));
         nodes.emplace_back(offers);
     }
+    const std::optional<harm::RefusedStep> refused = harm::refusedStepOf(game, state);
+    const Value mark =
+        refused ? Value::object({{"node", ui::text::of(refused->node)}, {"label", refused->label}}) : Value();
     return Value::object({{"offers", nodes},
+                          {"mark", mark},
                           {"moves", game.turns().size()},
                           {"score",
                            harm::wordsOfScore(static_cast<std::uint64_t>(std::ranges::count(
