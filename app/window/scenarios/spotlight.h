@@ -35,6 +35,8 @@ struct Spotlight {
     Place place = Place::Elsewhere;
     std::vector<std::vector<raft::NodeId>> majorities{}; // Each gets an outline.
     bool hidesRemarks = false;                           // about the cluster's settings
+    raft::NodeId marked{};                               // It gets a red ring, …
+    QString mark{};                                      // … with these words.
 
     static Spotlight of(const raft::scenario::Moment& moment);
     [[nodiscard]] std::optional<bool> hasRows() const; // of entries, beside the nodes
