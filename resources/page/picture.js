@@ -54,7 +54,7 @@ function drawSides({partition: {places, sides}, centers}, points) {
 function drawMajorities({film, majorities = []}, points) {
   return svg("g", {}, ...majorities.map((names, i) => {
     const corners = names.map(name => points[film.nodes.findIndex(node => node.name === name)]);
-    return svg("path", {"class": "outline", "stroke-width": (2.7 + 0.5 * i) * points[0].radius,
+    return svg("path", {"class": "outline", "stroke-width": (2.3 + 0.5 * i) * points[0].radius,
       "d": `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}h0`});
   }));
 }

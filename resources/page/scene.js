@@ -93,7 +93,8 @@ function recordedScene(view) {
  * @returns {Scene}
  */
 function withoutAnswers(scene, {shows, isAsking}) {
-  const known = {...scene, ...shows("everything") ? {} : NO_LOG_LABELS, notes: shows("votes") ? scene.notes : []};
+  const known = {...scene, ...shows("everything") ? {} : NO_LOG_LABELS, notes: shows("votes") ? scene.notes : [],
+    names: shows("roles") ? scene.names : []};
   if (!isAsking) return known;
   const {partition, centers, logNotes} = known;
   return {...known, counted: null, logNotes: logNotes.filter(([look]) => look === "progress"),

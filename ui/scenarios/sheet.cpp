@@ -26,7 +26,7 @@ QString htmlOf(const Sheet::Lists& lists, const Theme& theme)
                           lists[i].value(0).toHtmlEscaped());
         for (const QString& line : lists[i].mid(1))
             cells +=
-                QStringLiteral("<p style='margin-top:4px; margin-bottom:0'>%1</p>").arg(line.toHtmlEscaped());
+                QStringLiteral("<p style='margin-top:8px; margin-bottom:0'>%1</p>").arg(line.toHtmlEscaped());
         cells += u"</td>";
     }
     return QStringLiteral("<table width='100%' cellpadding='10' style='color:%1'><tr>%2</tr></table>")
@@ -39,7 +39,7 @@ QFont fit(QTextDocument& page, QSizeF size, const Theme& theme)
     QFont font;
     page.setDocumentMargin(0);
     page.setTextWidth(size.width());
-    for (const double scale : {1.6, 1.4, 1.2, 1.1, 1.0}) {
+    for (const double scale : {1.6, 1.4, 1.3, 1.2, 1.1, 1.0}) {
         font = theme.font(FontRole::Body);
         font.setPixelSize(qRound(QFontInfo(font).pixelSize() * scale));
         page.setDefaultFont(font);
@@ -58,7 +58,7 @@ Sheet::Sheet(ThemeManager& themes, QWidget& covered)
 {
     setObjectName(QStringLiteral("sheet"));
     setFrameShape(NoFrame);
-    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidget(m_text);
     setAttribute(Qt::WA_NoMousePropagation); // The nodes lie beneath it.
     setContextMenuPolicy(Qt::PreventContextMenu);
@@ -87,9 +87,11 @@ void Sheet::refresh()
     raise();
     QTextDocument page;
     page.setHtml(html);
-    m_text->setFont(fit(page, size(), theme));
+    m_text->setFont(fit(page, QSizeF(width() - theme.size(SizeRole::ScrollBar), height()), theme));
     m_text->setStyleSheet(QStringLiteral("background: %1").arg(theme.color(ColorRole::Canvas).name()));
     m_text->setText(html);
+    m_text->setContentsMargins(0, 0, qRound(theme.size(SizeRole::ScrollBar)), 0);
+    m_text->resize(width(), std::max(height(), qRound(page.size().height())));
 }
 
 void Sheet::drawOn(QPainter& painter, QSizeF size, const Lists& lists, const Theme& theme)

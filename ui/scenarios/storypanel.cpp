@@ -189,7 +189,7 @@ void StoryPanel::showTitle()
     const Caption* caption = present();
     const bool isOld = m_position.isDated && caption && !caption->text.isEmpty();
     const auto earlier = !m_step.isEmpty() ? m_stepPassedAt : isOld ? std::optional(caption->at) : std::nullopt;
-    const bool isAtAnEnd = !caption || caption->isEnd;
+    const bool isAtAnEnd = !caption || caption->isEnd || m_position.caption == 0;
     m_aside->setWords(earlier ? QString(scene::datedCaption().arg(text::clock(*earlier))) : isAtAnEnd ? m_place : QString());
     m_aside->setVisible(isStory && !showsNotice && !m_aside->text().isEmpty());
 }

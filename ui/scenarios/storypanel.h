@@ -51,7 +51,7 @@ public:
     // A message of the status line. It takes the title's place while the window hides that line.
     void setNotice(const QString& words, bool isProblem);
     void setNarrator(QWidget* narrator); // It takes the place of the captions in the student's own run. Null: none.
-    void setPlace(const QString& place); // in the course; it is shown before the first caption and at the last
+    void setPlace(const QString& place); // in the course; it is shown up to the first caption and at the last
     void setMostHeight(int height);      // 0: a share of its parent
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);

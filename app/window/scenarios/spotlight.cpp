@@ -29,6 +29,10 @@ void keepParts(Picture& picture, const QStringList& parts)
     };
     std::erase_if(picture.packets, isHidden);
     std::erase_if(picture.flows, isHidden);
+    if (hides("roles")) { // The names of messages mean nothing without them.
+        for (ui::picture::PacketShape& packet : picture.packets)
+            packet.name.clear();
+    }
     if (hides("messages"))
         picture.focusLink.reset();
     for (NodeShape& node : picture.nodes) {
@@ -113,7 +117,7 @@ void drawMajority(QPainter& painter, const Picture& picture, const std::vector<r
         const NodeShape* node = picture.node(id);
         if (node == nullptr)
             continue;
-        const double reach = node->radius * (isFirst ? 1.35 : 1.5);
+        const double reach = node->radius * (isFirst ? 1.1 : 1.25);
         const QLineF link((previous != nullptr ? previous : node)->center, node->center);
         QPainterPath piece;
         piece.addRoundedRect(-reach, -reach, link.length() + 2 * reach, 2 * reach, reach, reach);

@@ -217,6 +217,13 @@ private:
             return withConflict(*own, m_viewing.news);
         if (!m_viewing.isSlow)
             return std::nullopt;
+        // A sentence that points out just its sender and its receiver is about this request, even a heartbeat.
+        const bool isAboutPair = m_focus.source == Focus::Source::Sentence && m_focus.nodes.size() == 2;
+        for (const auto& [id, packet] : m_state.inFlight) {
+            const bool isBetween = isAboutPair && m_focus.has(packet.from) && m_focus.has(packet.to);
+            if (auto flying = isBetween ? overlayOf(id, m_state, header) : std::nullopt)
+                return flying;
+        }
         std::optional<Overlay> best;
         const auto rankOf = [](const Overlay& each) {
             return std::pair(each.replaced.has_value(), each.verdict == Overlay::Verdict::Mismatch);

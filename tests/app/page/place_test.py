@@ -26,35 +26,49 @@ class Places(CourseTest):
         self.resize(390, 664)
         self.open(self.course)
         self.find("#learn").click()
-        for stop in range(1, 17):
-            self.wait(lambda: f" {stop} of 16 on the path" in self.find("#place").text)
+        for stop in range(1, 23):
+            self.wait(lambda: f"Stop {stop} of 22" in self.find("#place").text)
+            self.assertFalse(self.find("#variant").is_displayed())
             if self.script("return Boolean(player.exercise)"):
                 self.find("[name=question-0]").send_keys("  ")
                 self.assertEqual(self.script("return player.animation"), 0)
                 self.find("#challenge-breakIt").click()
-                self.choose("Next lesson", "#caption")
+                self.assertNotIn("Par", self.find("#caption").text)
+                self.choose("Next stop", "#caption")
                 continue
-            if stop == 15:
-                self.script("player.next(); player.next()")
-                self.open(self.course)
-                self.assertRegex(self.find("#learn").text, r"^Continue\sLesson 3\.3")
-                self.find("#learn").click()
-                self.wait(lambda: self.find("#position").text == "2 of 6")
+            self.assertEqual(self.find("#sheet").is_displayed(), False)
             self.script(FINISH, stop == 12)
+            self.assertEqual(self.find("#sheet").is_displayed(), stop == 21)
+            if stop == 16:  # Figure 8 is completed only by its second ending.
+                self.assertEqual(self.find("#next").text, "The other ending")
+                self.find("#next").click()
+                self.wait(lambda: self.script("return player.story.variant") == "e")
+                self.open(self.course)
+                self.assertRegex(self.find("#learn").text, r"^Continue\sStop 16")
+                self.find("#learn").click()
+                self.wait(lambda: self.find("#position").text == "8 of 11")
+                self.script(FINISH, False)
             self.find("#next").click()
         self.wait(lambda: self.find("#chapters").is_displayed())
         self.assertIn("end of the path", self.find(".path p").text)
         self.assertEqual(self.find(".path ol").text.count("Repeat"), 1)
         self.find(".path a:has(.wrong)").click()
-        self.wait(lambda: "Lesson 3.5" in self.find("#place").text)
+        self.wait(lambda: "Stop 12" in self.find("#place").text)
         self.script(FINISH, False)
         self.follow("contents=")
         self.assertNotIn("Repeat", self.find(".path ol").text)
 
+    def test_a_missed_question_of_the_test_marks_its_stop(self):
+        self.open(self.course, "lesson=37-test&path=1&step=4")
+        self.find("#next").click()
+        self.follow("contents=")
+        self.assertEqual(self.script("return progress.items(true).filter(item => progress.isToRepeat(item.lesson))"
+                                     ".map(item => item.number)"), ["7", "22"])
+
     def test_a_double_click_on_next_shows_no_answer(self):
-        self.open(self.course, "lesson=09-figure-8&step=3")
+        self.open(self.course, "lesson=09-figure-8&step=5")
         ActionChains(self.browser).double_click(self.find("#next")).perform()
-        self.assertEqual((self.find("#position").text, self.find("#next").text), ("4 of 6", "Show answer"))
+        self.assertEqual((self.find("#position").text, self.find("#next").text), ("6 of 11", "Show answer"))
 
     def test_ask_me_repeats_the_lesson_and_survives_a_reload(self):
         self.open(self.course, "lesson=07-figure-7&path=1")

@@ -33,6 +33,12 @@ private:
         }
     }
 
+    static bool isOnPath(const QString& name)
+    {
+        static const auto course = readText(QStringLiteral(":/course/course.json"));
+        return course->find(R"({"lesson": ")" + name.toStdString() + '"') != std::string::npos;
+    }
+
     static std::vector<Question> allQuestions()
     {
         std::vector<Question> questions;
@@ -84,9 +90,9 @@ private Q_SLOTS:
         std::uint64_t previous = 0;
         NodeId viewpoint;
         for (const Moment& moment : first->report.moments) {
-            // Only the introduction, which builds up the picture part by part, and the practice have several captions for one view of an event.
+            // Only the path, which explains one thing at a time, and the practice have several captions for one view of an event.
             const bool changesView = std::exchange(viewpoint, moment.seeAs) != moment.seeAs;
-            QVERIFY2(previous < moment.n || (previous == moment.n && (changesView || name.startsWith(u"00-intro") || read->isPractice)), moment.caption.c_str());
+            QVERIFY2(previous < moment.n || (previous == moment.n && (changesView || isOnPath(name) || read->isPractice)), moment.caption.c_str());
             previous = moment.n;
             QVERIFY2(QString::fromStdString(moment.caption).count(QStringLiteral(". ")) <= 1, moment.caption.c_str()); // two sentences
             // A caption comes before the commands of its step, so it cannot describe a fault that they inject.
@@ -128,7 +134,7 @@ private Q_SLOTS:
 
     void aVariantOpensAtTheLastCaptionBeforeItDiffers()
     {
-        for (const auto& [name, variant, caption] : {std::tuple("07-figure-7", "by-terms", 2U), {"09-figure-8", "e", 4U}, {"09-figure-8", "old-terms-count", 3U},
+        for (const auto& [name, variant, caption] : {std::tuple("07-figure-7", "by-terms", 4U), {"09-figure-8", "e", 8U}, {"09-figure-8", "old-terms-count", 5U},
                                                      {"05-stale-leader", "clings", 5U}, {"05-stale-leader", "thirds", 1U}, {"10-blank-entry", "no-blank-entry", 1U}}) {
             const auto lesson = scenario::find(name);
             const auto played = run(*lesson, variant);
@@ -154,7 +160,8 @@ private Q_SLOTS:
         std::set<std::string> asked;
         for (const Question& question : allQuestions()) {
             QVERIFY2(asked.insert(question.text).second, question.text.c_str());
-            QVERIFY2(question.keys.at(question.right).check, question.text.c_str());
+            // No run can confirm what is only supposed.
+            QVERIFY2(question.keys.at(question.right).check || question.text.starts_with("Suppose"), question.text.c_str());
             std::set<std::string> explanations{""};
             for (const AnswerKey& key : question.keys)
                 QVERIFY2(explanations.insert(key.why).second, question.text.c_str());

@@ -6,4 +6,5 @@ set_property(TEST app_course_room APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TI
 raftarium_test(app_course_positions SOURCES tst_positiondialog.cpp LINK app_window raftarium_translations)
 raftarium_test(app_course_break SOURCES tst_breakit.cpp LINK app_window raftarium_translations)
 raftarium_test(app_course_path SOURCES tst_path.cpp LINK app_window raftarium_translations TIMEOUT 300)
+raftarium_test(app_course_text SOURCES tst_pathtext.cpp LINK app_window TIMEOUT 300)
 raftarium_test(app_course_seeas SOURCES tst_seeas.cpp LINK app_window raftarium_translations)

@@ -526,6 +526,8 @@ void TestCourse::folderIsACourse()
     QCOMPARE(std::tuple(lessons[0].stop, lessons[1].stop, lessons[1].minutes), std::tuple(0, 1, 4));
     QVERIFY(!withPath(stop + "," + stop) && !withPath(R"({"lesson": "7", "minutes": 4})"));
     QVERIFY(!withPath(R"({"lesson": "1", "minutes": 0})") && !withPath("1"));
+    QVERIFY(!withPath(R"({"lesson": "1", "minutes": 1, "introduces": [1]})"));
+    QVERIFY(!withPath(R"({"lesson": "1", "minutes": 1, "variants": ["standard"]})"));
 }
 
 void TestCourse::damagedFilesAreRefusedOrRead()
