@@ -139,7 +139,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
         m_topBar->status().setWithholdsCommit(m_lessons->withholdsAnswer());
         m_workspaces->setAsking(m_lessons->isAsking());
-        m_whyLink->setSuppressed(m_lessons->onlyCaptionsSpeak() || m_lessons->withholdsAnswer());
+        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->keepsToKnownWords() || m_lessons->withholdsAnswer());
     });
     connect(&m_document, &Document::changed, this, [this] {
         const raft::scenario::Scenario* playing = m_lessons->playing();
@@ -152,8 +152,10 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makeMenus(m_context, *m_opener);
     auto* modes = new ModeBar(m_session, m_actions, *this);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, modes] {
-        modes->setLessonLeads(m_lessons->lessonLeads());
+        modes->setLessonLeads(m_lessons->lessonLeads() || m_lessons->keepsToKnownWords());
         m_workspaces->setLessonLeads(m_lessons->lessonLeads());
+        m_workspaces->setToolbarWithheld(m_lessons->keepsToKnownWords());
+        showRulesOff();
     });
     connect(m_status, &StatusLine::messageChanged, &m_lessons->bar(), &ui::scenarios::StoryPanel::setNotice);
     connect(m_tour.get(), &TourController::changed, this, [this, modes] {
@@ -336,6 +338,8 @@ QString MainWindow::kindOfRun() const
 {
     if (!m_session.isOpen())
         return QStringLiteral("Raftarium");
+    if (m_lessons && m_lessons->keepsToKnownWords())
+        return tr("The path – Raftarium");
     if (m_session.isLab()) {
         const auto& origin = m_session.header().origin;
         return origin && origin->mode == raft::trace::Mode::Live ? tr("Lab, forked from a live run – Raftarium")

@@ -153,6 +153,14 @@ void Workspaces::setLessonLeads(bool leads)
     m_fitSoon.start();
 }
 
+void Workspaces::setToolbarWithheld(bool isWithheld)
+{
+    if (std::exchange(m_isToolbarWithheld, isWithheld) == isWithheld)
+        return;
+    updateBars();
+    m_fitSoon.start();
+}
+
 Workspace Workspaces::shownWorkspace() const
 {
     return m_wanted.panels && !m_hasChosen ? Workspace::Learn : m_workspace;
@@ -352,7 +360,7 @@ void Workspaces::updateBars()
 {
     const bool isPresenting = m_mode == Mode::Presenting;
     m_window.menuWidget()->setHidden(isPresenting);
-    m_toolbar.setHidden(isPresenting || m_lessonLeads);
+    m_toolbar.setHidden(isPresenting || m_lessonLeads || m_isToolbarWithheld);
     m_window.statusBar()->setHidden(isPresenting || m_lessonLeads);
 }
 

@@ -42,6 +42,7 @@ public:
     void setTouring(bool isTouring); // The tour has the room of the timeline.
     void setAsking(bool isAsking);   // Ask me is on.
     void setLessonLeads(bool leads); // The window then has no toolbar and no play bar.
+    void setToolbarWithheld(bool isWithheld);
 
 Q_SIGNALS:
     void shown(app::Workspace workspace);
@@ -94,7 +95,7 @@ private:
     bool m_needsTimeline = false;             // The user has opened it during this activity.
     bool m_isTouring = false;
     bool m_isAsking = false;
-    bool m_lessonLeads = false;
+    bool m_lessonLeads = false, m_isToolbarWithheld = false;
     QDockWidget* m_behindTask = nullptr; // the tab that was in front before
 };
 

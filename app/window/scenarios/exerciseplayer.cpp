@@ -384,7 +384,7 @@ void ExercisePlayer::showStatus()
     if (m_challenge->isOn()) {
         const QString news = isSolved ? translated(scenario.moral) : m_challenge->message();
         m_context.headline.setOwnWords(
-            news.isEmpty() ? tr("One line of Raft is changed. First predict what can go wrong.") : news);
+            news.isEmpty() ? tr("One line of Raft is changed. First answer the question.") : news);
     }
 
     QString title = translated(scenario.title);

@@ -352,9 +352,10 @@ bool LessonController::isGuided() const
 {
     return m_lesson->teller().story().isGuided;
 }
-bool LessonController::onlyCaptionsSpeak() const
+bool LessonController::keepsToKnownWords() const
 {
-    return isGuided() || (lessonLeads() && m_lesson->teller().isSelfPaced());
+    return stop() != nullptr && stop()->introduces
+        && (lessonLeads() || (m_exercise->isShown() && playing()->exercise->isChallenge()));
 }
 bool LessonController::hasOpenQuestion() const
 {

@@ -61,7 +61,7 @@ public:
     bool isPresenting() const;
     bool lessonLeads() const;                   // The student has not taken over.
     bool isGuided() const;                      // a part of the Introduction
-    bool onlyCaptionsSpeak() const;             // The student has not met the words of Why yet.
+    bool keepsToKnownWords() const;             // on the path: no seed, no rule set and no link to Why
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
     bool withholdsAnswer() const;               // also on the way to a question
     bool isAsking() const;                      // Ask me is on.

@@ -107,9 +107,7 @@ void LessonPlayer::setLead(Lead lead)
 
 WantedLayout LessonPlayer::wantedLayout() const
 {
-    using enum WantedLayout::Timeline;
-    WantedLayout wanted =
-        layoutOf(m_teller.player()->scenario(), m_teller.isSelfPaced() ? Never : IfThereIsRoom);
+    WantedLayout wanted = layoutOf(m_teller.player()->scenario(), WantedLayout::Timeline::IfThereIsRoom);
     wanted.hidesTheRest = true;
     return wanted;
 }

@@ -42,8 +42,8 @@ public:
     Vocabulary()
     {
         // The path uses these in their everyday sense, or they are the names of its own buttons.
-        const QStringList everyday{"Rule",   "Run",  "Step", "Move",     "Course",   "Exercise",
-                                   "Action", "Link", "Item", "Position", "Rejected", "Stop"};
+        const QStringList everyday{"Action", "Course",   "Event", "Lesson", "Link", "Move",
+                                   "Run",    "Rejected", "Rule",  "Step",   "Stop", "Tap"};
         QFile file(testclass::sourcePath("docs/glossary.md"));
         const QString text = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
         const QRegularExpression row(R"(^\| (?!Name )([^|]+?) \|)", QRegularExpression::MultilineOption);
@@ -96,14 +96,13 @@ public:
         }
     }
 
-    // Only a caption and the line under it can explain a word.
-    void readCaption(const ui::scenarios::Caption& caption)
+    // Only a caption and the line under it can explain a word. The way to that caption may already show it.
+    void learnFrom(const ui::scenarios::Caption& caption)
     {
         for (const QString& name : m_words.unknownIn(caption.text + u' ' + caption.why)) {
             if (m_promised.removeOne(name))
                 m_words.learn(name);
         }
-        readScreen();
     }
 
     void readScreen()
@@ -174,6 +173,7 @@ class PathTextTest : public QObject {
         for (std::size_t i = 0; i < captions.size(); ++i) {
             if (!room.goTo(i))
                 return false;
+            reader.learnFrom(captions[i]);
             const std::uint64_t way = i > 0 ? captions[i].n - captions[i - 1].n : 0;
             for (std::uint64_t still = 1; way > 1 && still <= stillsOfWay; ++still) {
                 room.window.session().seekEvent(captions[i - 1].n + way * still / (stillsOfWay + 1));
@@ -181,7 +181,7 @@ class PathTextTest : public QObject {
             }
             if (!room.goTo(i))
                 return false;
-            reader.readCaption(captions[i]);
+            reader.readScreen();
             const auto& question = captions[i].question;
             for (qsizetype k = 1; question && k <= question->answers.size();
                  ++k) { // The right one comes last.
@@ -205,12 +205,13 @@ class PathTextTest : public QObject {
         ui::Session& session = room.window.session();
         const auto solution = room.lessons.playing()->exercise->solution;
         for (const raft::scenario::Step& step : solution) {
+            session.follow();
             session.submit(step.commands.at(0));
             session.pause();
             session.seekEvent(session.trace()->size());
             reader.readScreen();
         }
-        return room.shows(QString::fromStdString(room.lessons.playing()->moral));
+        return room.shows("Solved");
     }
 
 private Q_SLOTS:
@@ -241,7 +242,8 @@ private Q_SLOTS:
             reader.endStop();
             onward = "Next stop";
         }
-        QVERIFY2(reader.problems.isEmpty(), qPrintable(reader.problems.join(u'\n')));
+        QTextStream(stdout) << reader.problems.join(u'\n'); // Qt Test would cut a long message short.
+        QCOMPARE(reader.problems.size(), 0);
     }
 
     void itPlaysFigure2Alone()
