@@ -36,7 +36,7 @@ private:
     static bool isOnPath(const QString& name)
     {
         static const auto course = readText(QStringLiteral(":/course/course.json"));
-        return course->find(R"({"lesson": ")" + name.toStdString() + '"') != std::string::npos;
+        return course->find("\"lesson\": \"" + name.toStdString()) != std::string::npos;
     }
 
     static std::vector<Question> allQuestions()
