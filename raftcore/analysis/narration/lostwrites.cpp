@@ -126,7 +126,7 @@ const ClientRequestView* LostWrites::missedBy(const ClientRequestView& read) con
             && entryOfWrite(*write, *reader) == nullptr;
         if (write->answerEvent < read.event
             && write->request.entries.back().starts_with("set " + query.substr(4) + " ")
-            && (isReplaced || has(*write)))
+            && (isReplaced || has(*write) || disputeAbout(*write, m_state)))
             return write;
     }
     return nullptr;
@@ -134,7 +134,14 @@ const ClientRequestView* LostWrites::missedBy(const ClientRequestView& read) con
 
 std::optional<DisputedKey> LostWrites::disputedKey() const
 {
-    for (const ClientRequestView* write : m_accepted) {
+    // The write that a client's latest read has missed comes first, because the clients' card tells of that one.
+    std::vector<const ClientRequestView*> writes = m_accepted;
+    for (const raft::trace::ClientView& client : m_state.clients) {
+        if (const ClientRequestView* missed =
+                client.history.empty() ? nullptr : missedBy(client.history.back()))
+            writes.insert(writes.begin(), missed);
+    }
+    for (const ClientRequestView* write : writes) {
         if (std::optional<DisputedKey> dispute = disputeAbout(*write, m_state))
             return dispute;
     }

@@ -25,7 +25,7 @@ public:
         return m_writes.empty() ? nullptr : m_writes.front();
     }
     [[nodiscard]] bool has(const raft::trace::ClientRequestView& write) const;
-    // The accepted write whose key a read has not found, if that is lost or the reader has applied another entry in its place.
+    // The accepted write whose key a read has not found, if that is lost or a node has applied another entry in its place.
     [[nodiscard]] const raft::trace::ClientRequestView* missedBy(
         const raft::trace::ClientRequestView& read) const;
     // What the nodes hold for the key of a write that only some of them have applied, although all are past its index.

@@ -15,13 +15,13 @@ constexpr std::uint64_t maxWorkOfEnding = 400'000;
 
 constexpr std::chrono::milliseconds pauseBeforeEnding(20); // That is a second for the player to see the harm.
 
-// The index of the first committed write that a node surely lacks, or 0. A node that has deleted a committed entry may
-// still have the write in its state machine.
+// The index of the first committed write that a node neither has applied nor is going to apply, or 0.
 std::size_t missedWrite(const Model& model, const World& world, std::size_t node)
 {
-    if (model.nodeAt(world, node).raft.hasDeletedCommitted())
-        return 0;
-    const Terms& log = model.nodeAt(world, node).log;
+    const Model::Node& reader = model.nodeAt(world, node);
+    Terms log = reader.log;
+    log.resize(std::max(log.size(), reader.applied.size()));
+    std::ranges::copy(reader.applied, log.begin());
     const Terms& committed = model.committed(world);
     for (std::size_t i = 0; i < committed.size(); ++i) {
         if (committed[i] >= Model::signatureUnit && (i >= log.size() || log[i] != committed[i]))

@@ -62,8 +62,8 @@ struct RaftDigest {
                            raft.currentTerm().value(), raft.commitIndex().value(), raft.role(),
                            node.isStalled, node.disk.currentTerm.value(), node.disk.commitIndex.value(),
                            raft.durableIndex().value(), disk.isDurable(disk.ofTermAndVote()));
-        if (raft.hasDeletedCommitted()) // Its log no longer tells what its state machine has.
-            digest.own = mixed(digest.own, raft.lastApplied().value());
+        if (raft.hasDeletedCommitted())
+            digest.own = mixedTerms(digest.own, node.applied);
         harm::Hash exact = mixed(digest.own, raft.id().hash());
         for (const NodeId& id : raft.configuration().voters) {
             harm::Hash about = mixed(2, raft.votedFor() == id, node.disk.votedFor == id);
@@ -102,6 +102,17 @@ bool takesOffice(const Model::Node& before, const Model::Node& after)
 {
     return after.raft.role() == Role::Leader
         && (before.raft.role() != Role::Leader || before.raft.currentTerm() != after.raft.currentTerm());
+}
+
+Terms appliedAfter(const Model::Node& before, const Effects& effects)
+{
+    Terms applied = before.raft.hasDeletedCommitted() ? before.applied : before.log;
+    applied.resize(static_cast<std::size_t>(before.raft.lastApplied().value()));
+    for (const Effect& effect : effects) {
+        if (const auto* apply = std::get_if<Apply>(&effect))
+            applied.push_back(signedTermOf(*apply->entry));
+    }
+    return applied;
 }
 
 std::size_t commonLength(const Terms& one, const Terms& other)
@@ -237,6 +248,8 @@ Model::Step Model::computeStep(Id state, std::size_t place, Id input)
         node.isStalled = true;
     else if (!restarts)
         node.raft.step(Time(), inputOf(input, node.raft), effects);
+    if (node.raft.hasDeletedCommitted())
+        node.applied = appliedAfter(before, effects);
     for (const Effect& effect : effects) {
         if (const auto* send = std::get_if<Send>(&effect))
             m_sentInSteps.push_back(idOf(place, *send));

@@ -56,6 +56,7 @@ public:
         Restored disk;          // It already has the writes that will finish in this move.
         bool isStalled = false; // Its disk finishes no write, and loses them all in a crash.
         Terms log{};
+        Terms applied{}; // Empty until the node deletes a committed entry, because its log tells that.
     };
     // What the search reads of a node state for every move. It is stored apart, so that more of it fits in a cache.
     struct Digest {

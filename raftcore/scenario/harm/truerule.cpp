@@ -136,6 +136,13 @@ std::optional<Parting> differenceOfGames(const Game& changed, const Game& real)
                                  .arg(nameOf(node), one.next().value(), move));
         if (changed.logAt(node) != real.logAt(node))
             return partingAt(real, node, wordsOfOtherLog(real, node));
+        // Within one move, a follower can apply a wrong entry and then replace it in its log.
+        if (const Terms& applied = changed.model().nodeAt(changed.world(), node).applied;
+            std::ranges::mismatch(applied, real.logAt(node)).in1 != applied.end())
+            return partingAt(real, node,
+                             HarmTr::tr("With the true rule, %1 would not have applied an entry that differs "
+                                        "from the leader's in move %2.")
+                                 .arg(nameOf(node), move));
     }
     return std::nullopt;
 }
