@@ -40,6 +40,14 @@ std::optional<PacketStory> sentAfter(const Evidence& evidence, const Event& sinc
     return sent ? evidence.packet(sent->id) : std::nullopt;
 }
 
+// A node that overwrites committed entries keeps its commitIndex. That says nothing of the new entries until it commits again.
+bool hasCommittedItself(const Evidence& evidence, const NodeState& node, Index index)
+{
+    return index <= node.commitIndex
+        && evidence.all<LogTruncated>(node.id).before(evidence.state.n + 1)
+        <= evidence.all<CommitAdvanced>(node.id).before(evidence.state.n + 1);
+}
+
 // Once the fate of the request's entry is decided, the client learns it from the leader's reply or from its node's log.
 void tellEntryOfRequest(Draft& draft, const Event& asked, const Event& appended)
 {
@@ -47,7 +55,8 @@ void tellEntryOfRequest(Draft& draft, const Event& asked, const Event& appended)
     const Index index = std::get<EntryAppended>(appended.body).index;
     const Entry& entry = *std::get<EntryAppended>(appended.body).entry;
     const auto knows = [&](const NodeState& node) {
-        return node.log.contains(index) && committedIn(draft.state, node) >= index;
+        return node.log.contains(index) && committedIn(draft.state, node) >= index
+            && (draft.state.violationCount == 0 || hasCommittedItself(evidence, node, index));
     };
     const auto knower = std::ranges::find_if(draft.state.nodes, knows);
     if (knower != draft.state.nodes.end())
