@@ -12795,14 +12795,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 hat Eintrag %2 nicht committet.</translation>
     </message>
     <message>
-        <source>With the true rule, %1 would have denied %2 its vote in move %3.</source>
-        <translation>Mit der echten Regel hätte %1 in Zug %3 nicht für %2 gestimmt.</translation>
-    </message>
-    <message>
-        <source>With the true rule, %1 would not lead after move %2.</source>
-        <translation>Mit der echten Regel wäre %1 nach Zug %2 nicht Leader.</translation>
-    </message>
-    <message>
         <source>With the true rule, the log of %1 would be empty after move %2.</source>
         <translation>Mit der echten Regel wäre das Log von %1 nach Zug %2 leer.</translation>
     </message>
@@ -13102,6 +13094,47 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>So far, the true rule makes no difference.</source>
         <translation>Bisher macht die echte Regel keinen Unterschied.</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <comment>a mark on a node</comment>
+        <translation>Zug %1</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have become a follower in move %2, because it saw a higher term.</source>
+        <translation>Mit der echten Regel wäre %1 in Zug %2 Follower geworden, weil er einen höheren Term gesehen hat.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3, because it had already voted in that term.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %3 nicht für %2 gestimmt, weil er in diesem Term schon abgestimmt hatte.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3, because its own log was more up-to-date.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %3 nicht für %2 gestimmt, weil sein eigenes Log aktueller war.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have waited in move %2 until its vote was on its disk.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %2 gewartet, bis seine Stimme auf der Festplatte steht.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have won in move %2, because it lacked the votes of a majority.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %2 nicht gewonnen, weil ihm die Stimmen einer Mehrheit fehlten.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have waited in move %2 until entry %3 was on its disk.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %2 gewartet, bis Eintrag %3 auf der Festplatte steht.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3, because no majority had confirmed it.</source>
+        <translation>Mit der echten Regel hätte %1 Eintrag %2 in Zug %3 nicht committet, weil keine Mehrheit ihn bestätigt hatte.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3, because that entry is from an earlier term.</source>
+        <translation>Mit der echten Regel hätte %1 Eintrag %2 in Zug %3 nicht committet, weil dieser Eintrag aus einem früheren Term stammt.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have applied an entry that differs from the leader&apos;s in move %2.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %2 keinen Eintrag angewendet, der von dem des Leaders abweicht.</translation>
     </message>
 </context>
 <context>
@@ -16037,6 +16070,20 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>on disk: term %1</source>
         <translation>gespeichert: Term %1</translation>
+    </message>
+    <message>
+        <source>The state machines differ</source>
+        <translation>Die Zustandsmaschinen weichen ab</translation>
+    </message>
+    <message>
+        <source>%1: %2 = %3</source>
+        <comment>nodes, a key, its value</comment>
+        <translation>%1: %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1: no %2</source>
+        <comment>nodes, a key</comment>
+        <translation>%1: kein %2</translation>
     </message>
 </context>
 <context>

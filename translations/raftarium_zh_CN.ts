@@ -12767,14 +12767,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 没有提交条目 %2。</translation>
     </message>
     <message>
-        <source>With the true rule, %1 would have denied %2 its vote in move %3.</source>
-        <translation>按真正的规则，%1 在第 %3 步会拒绝给 %2 投票。</translation>
-    </message>
-    <message>
-        <source>With the true rule, %1 would not lead after move %2.</source>
-        <translation>按真正的规则，%1 在第 %2 步之后不会是领导者。</translation>
-    </message>
-    <message>
         <source>With the true rule, the log of %1 would be empty after move %2.</source>
         <translation>按真正的规则，第 %2 步之后 %1 的日志会是空的。</translation>
     </message>
@@ -13070,6 +13062,47 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>So far, the true rule makes no difference.</source>
         <translation>到目前为止，真正的规则没有带来任何不同。</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <comment>a mark on a node</comment>
+        <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have become a follower in move %2, because it saw a higher term.</source>
+        <translation>按真正的规则，%1 在第 %2 步会变为跟随者，因为它看到了更高的任期。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3, because it had already voted in that term.</source>
+        <translation>按真正的规则，%1 在第 %3 步会拒绝给 %2 投票，因为它在该任期已经投过票。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3, because its own log was more up-to-date.</source>
+        <translation>按真正的规则，%1 在第 %3 步会拒绝给 %2 投票，因为它自己的日志更新。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have waited in move %2 until its vote was on its disk.</source>
+        <translation>按真正的规则，%1 在第 %2 步会先等投票写入磁盘。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have won in move %2, because it lacked the votes of a majority.</source>
+        <translation>按真正的规则，%1 在第 %2 步不会获胜，因为它没有得到多数节点的选票。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have waited in move %2 until entry %3 was on its disk.</source>
+        <translation>按真正的规则，%1 在第 %2 步会先等条目 %3 写入磁盘。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3, because no majority had confirmed it.</source>
+        <translation>按真正的规则，%1 不会在第 %3 步提交条目 %2，因为它还没有得到多数节点的确认。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3, because that entry is from an earlier term.</source>
+        <translation>按真正的规则，%1 不会在第 %3 步提交条目 %2，因为该条目来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have applied an entry that differs from the leader&apos;s in move %2.</source>
+        <translation>按真正的规则，%1 不会在第 %2 步应用与领导者不一致的条目。</translation>
     </message>
 </context>
 <context>
@@ -15999,6 +16032,20 @@ index %1 and term %2</source>
     <message>
         <source>on disk: term %1</source>
         <translation>磁盘上：任期 %1</translation>
+    </message>
+    <message>
+        <source>The state machines differ</source>
+        <translation>状态机不一致</translation>
+    </message>
+    <message>
+        <source>%1: %2 = %3</source>
+        <comment>nodes, a key, its value</comment>
+        <translation>%1：%2 = %3</translation>
+    </message>
+    <message>
+        <source>%1: no %2</source>
+        <comment>nodes, a key</comment>
+        <translation>%1：没有 %2</translation>
     </message>
 </context>
 <context>

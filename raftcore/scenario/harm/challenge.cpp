@@ -146,7 +146,7 @@ std::optional<RefusedStep> refusedStepOf(const Game& game, const trace::ClusterS
     const Parting parting = harmShownIn(game, state) != nullptr ? whatRaftWouldDo(game) : Parting();
     if (parting.move == 0)
         return std::nullopt;
-    return RefusedStep{parting.node, HarmTr::tr("wrong in move %1", "a mark on a node").arg(parting.move)};
+    return RefusedStep{parting.node, "✕ " + HarmTr::tr("move %1", "a mark on a node").arg(parting.move)};
 }
 
 Text wordsOfScore(std::uint64_t moves, std::uint64_t par)
