@@ -333,17 +333,32 @@ private Q_SLOTS:
         }
     }
 
-    void theJudgeLetsALeaderCommitOverAGuardedEntry()
+    // The follower of earlier releases keeps its committed entry, so it lets that leader commit only once.
+    void theJudgeKnowsWhetherAFollowerOverwrites()
     {
-        const Result<scenario::Run> run = scenario::run(*scenario::find("11"), "anybody");
-        trace::History history(run->lab->trace());
-        std::set<bool> seen;
-        for (std::uint64_t n = 1; n <= run->lab->trace()->size(); ++n) {
-            const trace::ClusterState& state = history.stateAfter(n);
-            if (const trace::NodeState& node = *state.node(NodeId("S3")); node.role == Role::Leader)
-                QCOMPARE(*seen.insert(index::canCommit(state, node)).first, node.commitIndex < Index(2));
+        for (const bool isOld : {true, false}) {
+            cluster::LabOptions options =
+                clusterForMoves(3, basicWith(QStringLiteral("electionRestriction")));
+            options.otherCorrections[OldBehavior::KeepsCommitted] =
+                isOld ? Corrections::never : Corrections::always;
+            Lab lab(options, scenario::monitors());
+            const auto play = [&lab](Kind kind, const char* node, const char* hearer) {
+                lab.runUntil(lab.now() + 100ms);
+                QVERIFY(lab.give(Move{kind, NodeId(node), {NodeId(hearer)}}));
+                lab.runUntil(lab.now() + 100ms);
+            };
+            play(Kind::Election, "S1", "S2");
+            play(Kind::Write, "S1", "S3");
+            play(Kind::Election, "S2", "S1");
+            for (int write = 0; write < 2; ++write) {
+                const trace::ClusterState before = latestState(lab);
+                play(Kind::Write, "S2", "S1");
+                const bool hasCommitted = latestState(lab).nodes[1].commitIndex > before.nodes[1].commitIndex;
+                QCOMPARE(hasCommitted, !isOld || write == 0);
+                QCOMPARE(index::Judge(before).acknowledges(NodeId("S1"), NodeId("S2")).counts(),
+                         hasCommitted);
+            }
         }
-        QCOMPARE(seen.size(), 2U);
     }
 
     void onlyCheckQuorumEndsALeadershipThatLacksCopies()
@@ -491,6 +506,42 @@ private Q_SLOTS:
             QCOMPARE(grade.moves, assignment->exercise().par);
         }
         QCOMPARE(challenges, 12);
+    }
+
+    void theLastFrameOfAChallengeShowsTheMachinesAndTheRefusedStep()
+    {
+        for (const scenario::Shipped& each : scenario::shippedExercises()) {
+            const Result<course::Assignment> assignment = course::assign(*scenario::find(each.name));
+            if (!assignment->exercise().isChallenge())
+                continue;
+            const auto lab = course::replay(*assignment, *course::solve(*assignment)).lab;
+            playEnding(stageOf(*lab));
+            const trace::ClusterState state = latestState(*lab);
+            const auto game = gameAfter(movesOfRun(*lab->trace(), state.n), assignment->options);
+            const std::optional<RefusedStep> mark = refusedStepOf(*game, state);
+            const Parting parting = whatRaftWouldDo(*game);
+            QVERIFY2(mark && parting.move <= assignment->exercise().par, each.name.c_str());
+            const QString sentence =
+                QStringLiteral("^With the true rule, %1 would .* move %2\\b.*(because|until) ")
+                    .arg(QString(ui::text::of(mark.value_or(RefusedStep()).node)))
+                    .arg(parting.move);
+            QVERIFY2(QString(parting.words).contains(QRegularExpression(sentence)), each.name.c_str());
+            QVERIFY(QString(wordsOfLastMove(*game, state)).endsWith(QString(parting.words)));
+            QVERIFY(!refusedStepOf(*game, trace::History(lab->trace()).stateAfter(assignment->startEvent)));
+
+            // The nodes' own state machines must confirm what the picture says of them.
+            const auto dispute =
+                ui::scene::LostWrites(state).disputedKey().value_or(ui::scene::DisputedKey());
+            QVERIFY2(dispute.groups.size() == 2, each.name.c_str());
+            QCOMPARE("get " + dispute.key, finalReadIn(state)->request.query);
+            for (const auto& [value, nodes] : dispute.groups) {
+                for (const NodeId& id : nodes) {
+                    const std::string found =
+                        lab->core().node(id)->replica->machine().query("get " + dispute.key);
+                    QVERIFY(value ? found == *value : found.starts_with("error: no such key"));
+                }
+            }
+        }
     }
 
     void aMoveWaitsForThePreviousOne()

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(comesToShow(room, "S1 has already voted in that term") && click(room, "Hint"));
         QVERIFY(comesToShow(room, "Harm is 1 move away. Try this: S2 stands for election"));
         QVERIFY(click(room, "Play the move"));
-        QVERIFY(comesToShow(room, "would have denied S2 its vote in move 4"));
+        QVERIFY(comesToShow(room, "would have denied S2 its vote in move 4, because its own log"));
         QVERIFY(room.shows("Solved") && !room.button("Play the move"));
         QVERIFY(comesToShow(room, "“set x 1” was accepted, and now a read from S2")
                 && room.shows("Moves: 4"));

@@ -6,8 +6,10 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
+#include "raftcore/trace/file.h"
 #include "tests/raftcore/analysis/narration/chaosrun.h"
 #include "tests/raftcore/analysis/narration/decisionjudge.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 namespace tst_decision {
@@ -117,6 +119,10 @@ private Q_SLOTS:
                          qPrintable(QString::fromStdString(each.name + ' ' + variant + ", ") + problem));
             }
         }
+        // The follower of earlier releases keeps a committed entry that conflicts with the leader's.
+        const QString old =
+            testclass::sourcePath("tests/raftcore/scenario/soak/kept-commits/overwrite.raftlog.gz");
+        QCOMPARE(judge(trace::loadFile(old.toStdString())->store), QString());
         QVERIFY2(testclass::triesFewSeeds() || m_judge.unmetCases().isEmpty(),
                  qPrintable(m_judge.unmetCases().join(u'\n')));
         // Only a crash within the step and a reply from a node that is leaving go without checks.
