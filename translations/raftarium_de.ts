@@ -2185,12 +2185,16 @@
         <translation>Ihr Versuch lässt sich nicht in %1 speichern. Um ihn zu behalten, speichern Sie den Lauf oder geben Sie ihn ab.</translation>
     </message>
     <message>
-        <source>One line of Raft is changed. First predict what can go wrong.</source>
-        <translation>Eine Zeile von Raft ist geändert. Sagen Sie zuerst voraus, was schiefgehen kann.</translation>
-    </message>
-    <message>
         <source>Not saved</source>
         <translation>Nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>Nächste Station</translation>
+    </message>
+    <message>
+        <source>One line of Raft is changed. First answer the question.</source>
+        <translation>Eine Zeile von Raft ist geändert. Beantworten Sie zuerst die Frage.</translation>
     </message>
 </context>
 <context>
@@ -2820,6 +2824,22 @@
         <source>Repeat lesson %1</source>
         <translation>Lektion %1 wiederholen</translation>
     </message>
+    <message>
+        <source>Repeat stop %1</source>
+        <translation>Station %1 wiederholen</translation>
+    </message>
+    <message>
+        <source>Continue at stop %1</source>
+        <translation>Weiter bei Station %1</translation>
+    </message>
+    <message>
+        <source>The other ending</source>
+        <translation>Das andere Ende</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>Nächste Station</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -3418,6 +3438,10 @@
         <source>Your settings cannot be saved in %1. The disk may be full, or the file may be protected.</source>
         <translation>Ihre Einstellungen lassen sich nicht in %1 speichern. Vielleicht ist die Festplatte voll oder die Datei schreibgeschützt.</translation>
     </message>
+    <message>
+        <source>The path – Raftarium</source>
+        <translation>Der Pfad – Raftarium</translation>
+    </message>
 </context>
 <context>
     <name>app::ModeBar</name>
@@ -3858,10 +3882,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Ihr Fortschritt lässt sich nicht in %1 speichern.</translation>
     </message>
     <message>
-        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
-        <translation>Lektion %1 · %2 von %3 im Pfad · %4 Min.</translation>
-    </message>
-    <message>
         <source>Lesson %1 · %2</source>
         <comment>its number, its chapter</comment>
         <translation>Lektion %1 · %2</translation>
@@ -3869,6 +3889,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>You have reached the end of the path</source>
         <translation>Sie sind am Ende des Pfads</translation>
+    </message>
+    <message>
+        <source>Stop %1 of %2 · %3 min</source>
+        <translation>Station %1 von %2 · %3 Min.</translation>
     </message>
 </context>
 <context>
@@ -7228,10 +7252,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Ende des Pfads</translation>
     </message>
     <message>
-        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
-        <translation>Lektion %1 · %2 von %3 im Pfad · %4 Min.</translation>
-    </message>
-    <message>
         <source>Lesson %1 · %2</source>
         <comment>its number, its chapter</comment>
         <translation>Lektion %1 · %2</translation>
@@ -7288,6 +7308,23 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Known only from messages</source>
         <translation>Nur aus Nachrichten bekannt</translation>
+    </message>
+    <message>
+        <source>Stop %1 of %2 · %3 min</source>
+        <translation>Station %1 von %2 · %3 Min.</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>Nächste Station</translation>
+    </message>
+    <message>
+        <source>The other ending</source>
+        <translation>Das andere Ende</translation>
+    </message>
+    <message>
+        <source>Stop %1: %2</source>
+        <comment>its number, its title</comment>
+        <translation>Station %1: %2</translation>
     </message>
 </context>
 <context>
@@ -12625,6 +12662,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should name one node</source>
         <translation>sollte einen Knoten nennen</translation>
+    </message>
+    <message>
+        <source>should contain lists of 1 to %1 items</source>
+        <translation>sollte Listen mit 1 bis %1 Elementen enthalten</translation>
+    </message>
+    <message>
+        <source>should be two lists of nodes</source>
+        <translation>sollte aus zwei Listen von Knoten bestehen</translation>
+    </message>
+    <message>
+        <source>should be a list of strings</source>
+        <translation>sollte eine Liste von Zeichenketten sein</translation>
+    </message>
+    <message>
+        <source>should name further variants of the lesson, each once</source>
+        <translation>sollte weitere Varianten der Lektion nennen, jede einmal</translation>
     </message>
 </context>
 <context>
@@ -25519,16 +25572,16 @@ ab %2</translation>
         <translation>Dieser Leader sendet seine eigenen Einträge aus diesem Term nicht erneut.</translation>
     </message>
     <message>
-        <source>nextIndex is the index after matchIndex.</source>
-        <translation>nextIndex ist der Index nach matchIndex.</translation>
-    </message>
-    <message>
         <source>this leader uses no hint</source>
         <translation>dieser Leader nutzt keinen Hinweis</translation>
     </message>
     <message>
         <source>Ask me is about Raft as it is written, so it asks nothing while a line is changed.</source>
         <translation>„Frag mich“ gilt dem unveränderten Raft und fragt deshalb nichts, solange eine Zeile geändert ist.</translation>
+    </message>
+    <message>
+        <source>After an OK, the leader goes on after the last entry that the follower has confirmed.</source>
+        <translation>Nach einem OK fährt der Leader hinter dem letzten Eintrag fort, den der Follower bestätigt hat.</translation>
     </message>
 </context>
 <context>

@@ -2182,12 +2182,16 @@
         <translation>无法将你的尝试保存到 %1。如需保留，请保存本次运行或提交作业。</translation>
     </message>
     <message>
-        <source>One line of Raft is changed. First predict what can go wrong.</source>
-        <translation>Raft 的一行被改动了。请先预测会出什么问题。</translation>
-    </message>
-    <message>
         <source>Not saved</source>
         <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>下一站</translation>
+    </message>
+    <message>
+        <source>One line of Raft is changed. First answer the question.</source>
+        <translation>Raft 的一行被改动了。请先回答问题。</translation>
     </message>
 </context>
 <context>
@@ -2815,6 +2819,22 @@
         <source>Repeat lesson %1</source>
         <translation>复习第 %1 课</translation>
     </message>
+    <message>
+        <source>Repeat stop %1</source>
+        <translation>复习第 %1 站</translation>
+    </message>
+    <message>
+        <source>Continue at stop %1</source>
+        <translation>继续第 %1 站</translation>
+    </message>
+    <message>
+        <source>The other ending</source>
+        <translation>另一种结局</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>下一站</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -3411,6 +3431,10 @@
         <source>Your settings cannot be saved in %1. The disk may be full, or the file may be protected.</source>
         <translation>无法将设置保存到 %1。磁盘可能已满，或文件受写保护。</translation>
     </message>
+    <message>
+        <source>The path – Raftarium</source>
+        <translation>学习路线 – Raftarium</translation>
+    </message>
 </context>
 <context>
     <name>app::ModeBar</name>
@@ -3850,10 +3874,6 @@ The file may have been moved or changed since the import.</source>
         <translation>无法将学习进度保存到 %1。</translation>
     </message>
     <message>
-        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
-        <translation>第 %1 课 · 路线 %2/%3 · %4 分钟</translation>
-    </message>
-    <message>
         <source>Lesson %1 · %2</source>
         <comment>its number, its chapter</comment>
         <translation>第 %1 课 · %2</translation>
@@ -3861,6 +3881,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>You have reached the end of the path</source>
         <translation>你已走完这条路线</translation>
+    </message>
+    <message>
+        <source>Stop %1 of %2 · %3 min</source>
+        <translation>第 %1 站，共 %2 站 · %3 分钟</translation>
     </message>
 </context>
 <context>
@@ -7220,10 +7244,6 @@ The file may have been moved or changed since the import.</source>
         <translation>路线终点</translation>
     </message>
     <message>
-        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
-        <translation>第 %1 课 · 路线 %2/%3 · %4 分钟</translation>
-    </message>
-    <message>
         <source>Lesson %1 · %2</source>
         <comment>its number, its chapter</comment>
         <translation>第 %1 课 · %2</translation>
@@ -7280,6 +7300,23 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Known only from messages</source>
         <translation>仅从消息得知</translation>
+    </message>
+    <message>
+        <source>Stop %1 of %2 · %3 min</source>
+        <translation>第 %1 站，共 %2 站 · %3 分钟</translation>
+    </message>
+    <message>
+        <source>Next stop</source>
+        <translation>下一站</translation>
+    </message>
+    <message>
+        <source>The other ending</source>
+        <translation>另一种结局</translation>
+    </message>
+    <message>
+        <source>Stop %1: %2</source>
+        <comment>its number, its title</comment>
+        <translation>第 %1 站：%2</translation>
     </message>
 </context>
 <context>
@@ -12598,6 +12635,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should name one node</source>
         <translation>应指定一个节点</translation>
+    </message>
+    <message>
+        <source>should contain lists of 1 to %1 items</source>
+        <translation>应包含若干列表，每个列表有 1 到 %1 项</translation>
+    </message>
+    <message>
+        <source>should be two lists of nodes</source>
+        <translation>应为两个节点列表</translation>
+    </message>
+    <message>
+        <source>should be a list of strings</source>
+        <translation>应为字符串列表</translation>
+    </message>
+    <message>
+        <source>should name further variants of the lesson, each once</source>
+        <translation>应列出该课的其他变体，每个只列一次</translation>
     </message>
 </context>
 <context>
@@ -25448,16 +25501,16 @@ since %2</source>
         <translation>这个领导者不会重发自己日志中该任期的条目。</translation>
     </message>
     <message>
-        <source>nextIndex is the index after matchIndex.</source>
-        <translation>nextIndex 是 matchIndex 之后的索引。</translation>
-    </message>
-    <message>
         <source>this leader uses no hint</source>
         <translation>这个领导者不使用提示</translation>
     </message>
     <message>
         <source>Ask me is about Raft as it is written, so it asks nothing while a line is changed.</source>
         <translation>“考考我”针对未改动的 Raft，所以有一行被改动时不会提问。</translation>
+    </message>
+    <message>
+        <source>After an OK, the leader goes on after the last entry that the follower has confirmed.</source>
+        <translation>收到 OK 后，领导者从跟随者已确认的最后一个条目之后继续。</translation>
     </message>
 </context>
 <context>
