@@ -38,12 +38,9 @@ inline void record(const QString& options, Time until, std::unique_ptr<cluster::
                    std::vector<std::unique_ptr<cluster::EventObserver>> observers = {})
 {
     app::CommandLine parser(cli::labUsage());
-    const QLatin1String oldFollower(" --old-follower"); // Only the tests have this option.
-    cluster::LabOptions settings;
-    if (options.contains(oldFollower))
-        settings.otherCorrections[OldBehavior::KeepsCommitted] = Corrections::never;
-    QVERIFY2(parser.parse(argumentsOf(QString(options).remove(oldFollower))), qPrintable(parser.errorText()));
+    QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
     cli::OptionReader reader(parser);
+    cluster::LabOptions settings;
     settings.seed =
         parser.isSet(QStringLiteral("seed")) ? parser.value(QStringLiteral("seed")).toULongLong() : 7;
     std::vector<cli::Timed> schedule;

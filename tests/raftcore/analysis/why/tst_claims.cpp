@@ -402,7 +402,7 @@ private Q_SLOTS:
              {&says::splitSoFar, &says::areDown},
              [&](In) { return says::splitVote({s3, s4}, Term(4)); }},
             {{NETWORK "--seed 8473 --nodes 3 --rules basic --append 5/s --rule-off electionRestriction "
-                      "--isolate S2,for=1s@1s --kill-leader-at 2s --old-follower",
+                      "--isolate S2,for=1s@1s --kill-leader-at 2s --rule electionRestriction=on@2078ms",
               2500},
              {&says::won, &says::happenedAt, &says::committedOthers},
              [&](In) { return says::canCommit(s2, {2, 3, 2}, 2); },
@@ -410,7 +410,8 @@ private Q_SLOTS:
             {{NETWORK "--nodes 3 --rules basic --seed 83107 --append 5/s --link-delay 200ms@1s", 3000},
              {&says::failedTerms, &says::slowRequest}},
             {{NETWORK "--seed 83112 --nodes 3 --rules basic --off electionRestriction --append 5/s "
-                      "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms --old-follower",
+                      "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms --rule "
+                      "electionRestriction=on@2045ms",
               2100},
              {&says::committedAnother},
              {},
@@ -450,12 +451,14 @@ private Q_SLOTS:
     }
 
     // Without the crash, S1 commits no sooner. It helps only to end the crash, because S3 then has lost its commit index.
+    // The rule is on again after the election, so that S2 guards its committed entries.
     void aFaultThatTheLabOnlyEndsIsNamedWithThatTime()
     {
         const Scene scene =
             sceneOf(QLatin1String(
                         NETWORK "--seed 83112 --nodes 3 --rules basic --off electionRestriction --append 5/s "
-                                "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms --old-follower"),
+                                "--isolate follower-1,for=1500ms@500ms --kill leader@1950ms --rule "
+                                "electionRestriction=on@2045ms"),
                     2300ms);
         const raft::index::RunIndex index = ui::indexOf(*scene.run);
         ui::why::Evidence evidence(scene.state, scene.now, *scene.run, index);
