@@ -603,7 +603,7 @@
     <message numerus="yes">
         <source>A leader commits an entry of its term once it has %n copies, including its own.</source>
         <translation>
-            <numerusform>A leader commits an entry of its term once it has %n copy. Its own counts.</numerusform>
+            <numerusform>A leader commits an entry of its term once it has %n copy, which can be its own.</numerusform>
             <numerusform>A leader commits an entry of its term once it has %n copies, including its own.</numerusform>
         </translation>
     </message>

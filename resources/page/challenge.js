@@ -24,7 +24,7 @@ class ChallengePanel extends ExercisePanel {
     this.playOut(); // The attempt may have been kept in the midst of a move.
     shown.seek(Infinity);
     /** @type {Standing} */
-    this.standing = shown.ask("challenge", {hidesPar: Number(progress.isOnPath)});
+    this.standing = shown.ask("challenge", {isOnPath: Number(progress.isOnPath)});
     /** @type {Move} */
     this.move = this.standing.offers[0][0].move;
     this.hasNode = false; // Until one is chosen, the move is only a placeholder.
@@ -71,7 +71,7 @@ class ChallengePanel extends ExercisePanel {
     const hasJustSolved = super.update();
     if (hasJustSolved) this.player.selected = {}; // Why then asks about the harm, and not about a node.
     const {moves} = this.standing;
-    this.standing = this.player.ask("challenge", {hidesPar: Number(progress.isOnPath)});
+    this.standing = this.player.ask("challenge", {isOnPath: Number(progress.isOnPath)});
     if (moves !== this.standing.moves) {
       this.hint = "";
       this.move = {do: "move", what: "election", node: this.move.node};

@@ -341,7 +341,8 @@ class Player {
 
   approachesQuestion() {
     const [caption, next] = [this.captions[this.step], this.captions[this.step + 1]];
-    return Boolean(next && next.question) && (!caption || this.frame > this.frameOf(caption.event));
+    return Boolean(next && next.question) &&
+      (!caption || Boolean(caption.question) || this.frame > this.frameOf(caption.event));
   }
 
   /** @param {number} answer */

@@ -311,7 +311,8 @@ bool StoryPanel::hasOpenQuestion() const
 bool StoryPanel::withholdsAnswer() const
 {
     const auto next = static_cast<std::size_t>(m_position.caption + 1);
-    const bool approaches = m_position.hasLeftCaption && next < m_story.captions.size() && m_story.captions[next].question;
+    const bool isBetween = m_position.hasLeftCaption || (present() && present()->question); // What answers one question may answer the next.
+    const bool approaches = isBetween && next < m_story.captions.size() && m_story.captions[next].question;
     return hasOpenQuestion() || (m_position.place == Place::Story && approaches);
 }
 

@@ -171,12 +171,13 @@ void ChallengePlayer::showPreview()
     preview.showIn(m_context);
 }
 
-QString ChallengePlayer::message() const
+QString ChallengePlayer::message(bool isOnPath) const
 {
     if (!m_game || m_panel.areQuestionsShown())
         return {};
-    QString words =
-        m_hint.isEmpty() ? QString(raft::harm::wordsOfLastMove(*m_game, m_context.session.state())) : m_hint;
+    QString words = m_hint.isEmpty()
+        ? QString(raft::harm::wordsOfLastMove(*m_game, m_context.session.state(), !isOnPath))
+        : m_hint;
     if (m_phase == Phase::Open && !m_context.session.isRunning()
         && !raft::harm::isBetweenMoves(m_context.session.state()))
         return words + u'\n' + tr("This move is paused. Space plays it to its end.");

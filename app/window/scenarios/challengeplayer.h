@@ -34,7 +34,7 @@ public:
     [[nodiscard]] bool isOn() const { return m_assignment != nullptr; }
     void follow(Phase phase); // shows the moves at the playhead
     void retranslate();
-    [[nodiscard]] QString message() const; // the hint, or else what the latest move did
+    [[nodiscard]] QString message(bool isOnPath) const; // the hint, or else what the latest move did
 
 Q_SIGNALS:
     void messageChanged();

@@ -54,6 +54,7 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     m_undo = m_panel->addButton([] { return tr("Undo"); }, trigger("edit.undo"));
     m_panel->addButton([] { return tr("Start over"); }, [this] { restart(); });
     m_handIn = m_panel->addButton([] { return tr("Hand in…"); }, trigger("lessons.handIn"));
+    m_previous = m_panel->addButton([] { return tr("Previous stop"); }, [this] { Q_EMIT previousWanted(); });
     m_edit = m_panel->addButton([] { return tr("Back to the editor"); }, trigger("lessons.edit"));
     m_next = m_panel->addButton([this] { return m_isOnPath ? tr("Next stop") : tr("Next lesson"); },
                                 [this] { Q_EMIT nextWanted(); });
@@ -361,7 +362,8 @@ void ExercisePlayer::showStatus()
     } else if (!m_rejection.isEmpty()) {
         status.message = tr("This submission does not solve the exercise (%1).").arg(m_rejection);
     } else if (isSolved && m_challenge->isOn()) {
-        status.message = tr("Solved. %1", "what harm was done").arg(m_challenge->message().trimmed());
+        status.message =
+            tr("Solved. %1", "what harm was done").arg(m_challenge->message(m_isOnPath).trimmed());
         status.kind = "good";
     } else if (isSolved) {
         status.message = tr("Solved at %1. %2", "an instant, the takeaway")
@@ -382,7 +384,7 @@ void ExercisePlayer::showStatus()
     }
     m_panel->setStatus(status);
     if (m_challenge->isOn()) {
-        const QString news = isSolved ? translated(scenario.moral) : m_challenge->message();
+        const QString news = isSolved ? translated(scenario.moral) : m_challenge->message(m_isOnPath);
         m_context.headline.setOwnWords(
             news.isEmpty() ? tr("One line of Raft is changed. First answer the question.") : news);
     }
@@ -398,6 +400,7 @@ void ExercisePlayer::showStatus()
     const QString place = m_isUnstored ? tr("Not saved") : m_place;
     m_panel->setTitle(title, place.isEmpty() ? moves : moves + QStringLiteral(" · ") + place);
     m_undo->setEnabled(m_status.moves > 0);
+    m_previous->setVisible(m_isOnPath);
     m_edit->setVisible(m_purpose == Purpose::Preview);
     m_handIn->setVisible(m_purpose != Purpose::Preview);
     m_next->setVisible(m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);

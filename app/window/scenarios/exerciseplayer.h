@@ -67,6 +67,7 @@ Q_SIGNALS:
     void ended();
     void completed();
     void nextWanted();
+    void previousWanted();
     void commandsChanged(); // commands() or isShown()
 
 private:
@@ -86,7 +87,7 @@ private:
     ui::scenarios::ExercisePanel* m_panel;
     ExerciseCommands* m_commands;
     ChallengePlayer* m_challenge;
-    QPushButton *m_undo, *m_handIn, *m_next, *m_edit;
+    QPushButton *m_undo, *m_handIn, *m_previous, *m_next, *m_edit;
     std::optional<raft::course::Assignment> m_assignment;
     std::optional<raft::course::GoalTracker> m_tracker; // of the branch that is shown
     std::optional<raft::course::Grade> m_grade;         // of that branch, once the goal holds

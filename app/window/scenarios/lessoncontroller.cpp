@@ -53,6 +53,7 @@ LessonController::LessonController(const WindowContext& context)
     connectProgress();
     connect(m_lesson, &LessonPlayer::nextLessonWanted, this, [this] { goToNeighbor(1); });
     connect(m_lesson, &LessonPlayer::previousLessonWanted, this, [this] { goToNeighbor(-1); });
+    connect(m_exercise, &ExercisePlayer::previousWanted, this, [this] { goToNeighbor(-1); });
     connect(m_exercise, &ExercisePlayer::nextWanted, this, [this] { goToNeighbor(1); });
     const auto followEnd = [this](const Activity* player) { // It ends by itself when its branch is deleted.
         if (&m_context.document.activity() == player)

@@ -44,10 +44,10 @@ void LinearityCheck::on(const trace::Event& event, const trace::Responded& respo
     m_book.on(m_world.client(response.client), event, response);
 }
 
-// A snapshot from before the trace: nobody knows what it holds.
+// A snapshot, or entries that were committed before the trace: nobody knows what they hold.
 void LinearityCheck::on(const trace::Started& started, bool isNewToTrace)
 {
-    if (isNewToTrace && started.snapshotIndex > m_world.chosen.last())
+    if (isNewToTrace && std::max(started.snapshotIndex, started.commitIndex) > m_world.chosen.last())
         m_startsAbsent = false;
 }
 

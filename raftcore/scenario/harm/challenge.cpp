@@ -121,7 +121,7 @@ bool isBetweenMoves(const trace::ClusterState& state)
     return state.inFlight.empty() && std::ranges::none_of(state.nodes, isBusy);
 }
 
-Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
+Text wordsOfLastMove(const Game& game, const trace::ClusterState& state, bool tellsEnding)
 {
     if (game.turns().empty())
         return HarmTr::tr(
@@ -129,6 +129,8 @@ Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
     const Game::Turn& turn = game.turns().back();
     if (const Game::Turn* harmful = harmShownIn(game, state)) {
         const Text loss = turn.move.isEnding ? wordsOfLoss(state) : Text();
+        if (!tellsEnding)
+            return twoSentences(twoSentences(harmful->harm, whatRaftWouldDo(game).words), loss);
         if (turn.move.isEnding && loss.isEmpty())
             return twoSentences(harmful->harm, HarmTr::tr("What follows: %1").arg(turn.sentence));
         return twoSentences(twoSentences(harmful->harm, loss), whatRaftWouldDo(game).words);

@@ -19,7 +19,8 @@ std::unique_ptr<Game> gameAfter(const std::vector<Move>& moves, const cluster::L
 // Whether the latest move has played to its end, so that the next may follow.
 bool isBetweenMoves(const trace::ClusterState& state);
 // What the latest move did, and after harm also what Raft would have done. Before the first move, it says how to play.
-Text wordsOfLastMove(const Game& game, const trace::ClusterState& state);
+// Without `tellsEnding`, the words about a harm only grow while its ending plays.
+Text wordsOfLastMove(const Game& game, const trace::ClusterState& state, bool tellsEnding = true);
 // The picture's mark on the node that the true rule would have stopped. There is none until harm is done.
 struct RefusedStep {
     NodeId node;

@@ -66,7 +66,8 @@ Value linkToVerdict(const trace::ClusterState& state)
                           {"size", std::to_string(harm::nodesToSearch(rules, state.voterCount()))}});
 }
 
-Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par)
+Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par,
+                       bool isOnPath)
 {
     Values nodes;
     for (std::size_t node = 0; node < game.model().size(); ++node) {
@@ -87,8 +88,8 @@ Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state,
                           {"score",
                            harm::wordsOfScore(static_cast<std::uint64_t>(std::ranges::count(
                                                   game.moves(), false, &harm::Move::isEnding)),
-                                              par)},
-                          {"message", harm::wordsOfLastMove(game, state)},
+                                              isOnPath ? 0 : par)},
+                          {"message", harm::wordsOfLastMove(game, state, !isOnPath)},
                           {"isBetweenMoves", harm::isBetweenMoves(state)}});
 }
 

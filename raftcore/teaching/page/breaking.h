@@ -10,7 +10,8 @@ namespace raft::page {
 Value changeableLines(const trace::ClusterState& state);
 Value linesOfDeviations(const std::vector<Rule>& deviations); // each with its two lines
 Value linkToVerdict(const trace::ClusterState& state);
-Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par);
+Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par,
+                       bool isOnPath);
 
 // A page has one thread, so it asks for one slice of a search at a time. A new search ends the previous one.
 class SlicedSearch {

@@ -621,8 +621,8 @@ private:
         auto game =
             harm::gameAfter(harm::movesOfRun(events(), request.number("event")), m_run.assignment->options);
         if (!wantsHint)
-            return movesOfChallenge(*game, stateAt(request),
-                                    request.number("hidesPar") != 0 ? 0 : m_run.assignment->exercise().par);
+            return movesOfChallenge(*game, stateAt(request), m_run.assignment->exercise().par,
+                                    request.number("isOnPath") != 0);
         m_search.findHint(std::move(game));
         return Value::object({});
     }

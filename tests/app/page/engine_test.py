@@ -209,7 +209,7 @@ class Engine(CourseTest):
         self.command("S3", "Kill")
         self.assertEqual((self.with_role("down"), self.find("#next").text), (["S3"], "Back to the lesson"))
         self.find("#next").click()
-        self.wait(lambda: self.find("#position").text == "1 of 6")
+        self.wait(lambda: self.find("#position").text == "1 of 11")
         self.press(Keys.END)
         Select(self.find("#language")).select_by_value("de")
         self.wait(lambda: self.browser.title.startswith("Abbildung 8"))
@@ -298,7 +298,7 @@ class Engine(CourseTest):
             self.resize(*size)
             for link, selectors in (
                     ("lesson=00-intro-4-terms&step=99", ["#previous"]),
-                    ("lesson=09-figure-8&step=3", ["#next", "#answer-0", "#answer-1", "#next", "#append"]),
+                    ("lesson=09-figure-8&step=5", ["#next", "#answer-0", "#answer-1", "#next", "#append"]),
                     ("lesson=e01-choose-the-leader", ["[name=question-0]", *["details ~ details summary"] * 2]),
                     ("nodes=5&rules=basic&seed=1", ["#append", "#forward", "#undo", *["#legend-panel summary"] * 2])):
                 self.follow(link)
@@ -319,14 +319,14 @@ class Engine(CourseTest):
             self.choose("Cancel", "dialog")
 
     def test_nothing_answers_an_open_question_and_the_end_offers_the_variants(self):
-        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.open(self.course, "lesson=09-figure-8&step=7")
         self.press("w")
         self.assertIn("question first", self.find("#answer").text)
         self.assertNotRegex(self.find("#stage").text + self.find("#summary").text, "majority|minority|an commit")
         self.find("#next").click()
         self.assertIn("majority", self.find("#stage").text)
         self.assertNotIn("question first", self.find("#answer").text)
-        self.follow("lesson=09-figure-8&step=6")
+        self.follow("lesson=09-figure-8&step=11")
         self.choose("Figure 8 (e)", "#caption")
         self.wait(lambda: self.find("#variant").get_property("value") == "e")
 

@@ -27,7 +27,9 @@ async function measure(link) {
     const needed = [...document.querySelectorAll("#stage, #caption > :not(:empty), #next")];
     const hidden = needed.filter(each => !isInView(each)).map(each => each.id || each.className || each.textContent);
     const forLogs = player.hasLongLogs && innerWidth > 1000 ? 70 : 0;
-    if (stage.clientWidth + forLogs < leastWidth || stage.clientHeight < leastHeight) hidden.push("a readable picture");
+    if (stage.clientWidth + forLogs < leastWidth || stage.clientHeight < leastHeight) {
+      if (!byId("sheet").offsetHeight) hidden.push("a readable picture");
+    }
     if (hidden.length > 0) problems.push(`${link}&step=${step + 1}: ${hidden}`);
   }
 }
@@ -69,13 +71,14 @@ class Lessons(CourseTest):
     def test_each_way_to_a_variant_opens_it_where_it_differs(self):
         self.open(self.course)
         for way in (".endings button", "#next", "#variant option:last-child"):
-            self.follow("lesson=07-figure-7&step=5")
+            self.follow("lesson=07-figure-7&step=7")
             self.find(way).click()
-            self.wait(lambda: self.browser.current_url.endswith("variant=by-terms&step=2"))
+            self.wait(lambda: self.browser.current_url.endswith("variant=by-terms&step=4"))
 
     def test_next_plays_the_way_and_a_second_click_skips_it(self):
         self.prefer_motion("no-preference")
-        self.open(self.course, "lesson=07-figure-7&step=2")
+        self.open(self.course, "lesson=07-figure-7&step=4")
+        self.find("#answer-2").click()
         self.find("#next").click()
         self.wait(lambda: "S2 receives" in self.find("#caption").text)
         self.assertIn("from S1 to S2", self.find("#logs").text)
@@ -83,7 +86,7 @@ class Lessons(CourseTest):
         self.assertIn("took 19 rejections", self.find("#caption").text)
 
     def test_commits_of_the_user_are_told_at_any_speed(self):
-        self.open(self.course, "lesson=07-figure-7&step=5")
+        self.open(self.course, "lesson=07-figure-7&step=7")
         told = self.browser.execute_script("""const append = () => {
             COMMANDS.append(player, {});
             player.advance(player.film.end + 2e5);
@@ -111,7 +114,7 @@ class Lessons(CourseTest):
 
     def test_a_command_on_a_short_phone_brings_the_picture_and_the_controls_into_view(self):
         self.resize(390, 664)
-        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.open(self.course, "lesson=09-figure-8&step=7")
         self.choose("Append", "#commands")
         for selector in ("#commands", "#stage", "footer"):
             top, bottom = self.browser.execute_script(

@@ -90,25 +90,25 @@ class Page(BrowserTest):
         page = self.cli("scenario", "export", "figure-8")
         self.open(page)
         self.press(" ")
-        self.wait(lambda: self.find("#position").text == "1 of 6")
-        self.follow("step=4")
+        self.wait(lambda: self.find("#position").text == "1 of 11")
+        self.follow("step=7")
         self.find("#answer-0").send_keys(Keys.ENTER)
         self.assertIn("Not quite. A majority protects", self.find(".feedback").text)
         self.press(Keys.PAGE_DOWN)
         self.assertEqual(self.find("button.right").text, "No, it is from an earlier term")
-        self.assertEqual(self.find("#position").text, "4 of 6")
+        self.assertEqual(self.find("#position").text, "7 of 11")
         self.press(Keys.ARROW_RIGHT)
-        self.wait(lambda: self.find("#position").text == "5 of 6")
-        self.press(Keys.ARROW_LEFT, Keys.ARROW_LEFT, ".", ".")
+        self.wait(lambda: self.find("#position").text == "8 of 11")
+        self.press(Keys.ARROW_LEFT, Keys.ARROW_LEFT, Keys.ARROW_LEFT, ".", ".")
         shown = self.find("#player").text
         self.open(page, self.browser.current_url.split("#")[1])
         self.assertEqual(self.find("#player").text, shown)
         webdriver.ActionChains(self.browser).drag_and_drop_by_offset(self.find("#scrub"), 560, 0).perform()
-        self.assertEqual(self.find("#position").text, "6 of 6")
+        self.assertEqual(self.find("#position").text, "11 of 11")
 
     def test_a_caption_shows_its_own_instant(self):
         self.open(self.cli("scenario", "export", "1.5"))
-        for step, state in ((5, "waiting"), (6, "accepted")):
+        for step, state in ((7, "waiting"), (8, "accepted")):
             self.follow(f"step={step}")
             self.assertIn(state, self.find("#client").text)
         self.open(self.cli("scenario", "export", "leader-removed"), "step=2")
@@ -259,7 +259,7 @@ class Page(BrowserTest):
     def test_without_the_engine_a_page_plays_and_says_how_to_get_the_rest(self):
         (self.folder / "bare/bin").mkdir(parents=True)
         page = self.cli("scenario", "export", "all", program=shutil.copy(CLI, self.folder / "bare/bin"))
-        self.open(page, "lesson=09-figure-8&variant=e&step=4")
+        self.open(page, "lesson=09-figure-8&variant=e&step=7")
         self.assertIn("May S1 commit", self.find(".question").text)
         self.assertFalse(self.find("#commands").is_displayed())
         self.follow("lesson=e03-two-leaders")

@@ -98,11 +98,11 @@ class Pictures(CourseTest):
         self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
         self.assertEqual(self.each("#legend li:has(.symbol)"),
                          ["Leader", "Candidate", "Follower", "Known only from messages"])
-        self.follow("lesson=07-figure-7&step=2")
+        self.follow("lesson=07-figure-7&step=4")
         self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
         self.assertEqual(self.each("p.note")[-1].splitlines()[-2:], ["denied S1", "(S1's log is behind)"])
 
-        self.follow("lesson=09-figure-8&variant=old-terms-count&step=6")
+        self.follow("lesson=09-figure-8&variant=old-terms-count&step=9")
         self.assertIn("at index 2: Leader Completeness", self.find("#violation").text)
         self.assertEqual(self.each("#logs .violated"), ["2", "3", "3", "3", "3"])
 
@@ -174,7 +174,7 @@ class Pictures(CourseTest):
         (self.folder / "bare/bin").mkdir(parents=True, exist_ok=True)
         for program in CLI, shutil.copy(CLI, self.folder / "bare/bin"):
             page = self.cli("scenario", "export", "leader-crash-and-return", program=program)
-            self.open(page, "step=2")
+            self.open(page, "step=3")
             self.assertEqual([len(self.each(look)) for look in (".node.leader.hearsay", ".node.down")], [1, 0])
             self.press(Keys.ARROW_RIGHT)
             self.wait(lambda: self.each(".node.down"))
@@ -198,7 +198,7 @@ class Pictures(CourseTest):
         self.open(self.course)
         for screen in (390, 844), (360, 640):
             self.resize(*screen)
-            for link in "lesson=07-figure-7&step=2", "lesson=09-figure-8&step=4", "nodes=5&rules=basic&seed=1":
+            for link in "lesson=07-figure-7&step=4", "lesson=09-figure-8&step=7", "nodes=5&rules=basic&seed=1":
                 self.follow(link)
                 self.assertTrue(self.browser.execute_script("return picture.stage.height === stage.clientHeight"))
                 across = [place.real for place in self.places().values()]
@@ -207,7 +207,7 @@ class Pictures(CourseTest):
 
     def test_rows_stand_in_for_logs_that_a_question_has_pushed_out_of_view(self):
         self.resize(360, 640)
-        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.open(self.course, "lesson=09-figure-8&step=7")
         self.assertEqual(self.each("[data-node=S5] .cell"), ["1", "3"])
         self.resize(360, 1100)
         self.follow("lesson=09-figure-8&step=1")

@@ -107,7 +107,7 @@ class Places(CourseTest):
 
     def test_a_swipe_scrolls_and_changes_no_lesson(self):
         self.resize(390, 664)
-        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.open(self.course, "lesson=09-figure-8&step=7")
         self.swipe(330 + 235j, 40 + 235j)
         self.swipe(170 + 310j, 150 + 100j)
         self.wait(lambda: self.script("return scrollY") > 50)
@@ -118,7 +118,8 @@ class Places(CourseTest):
         self.prefer_motion("no-preference")
         self.open(self.course, "lesson=07-figure-7&step=1")
         self.assertLess(self.find("#logs").size["height"], 300)  # All seven logs fit below the question.
-        self.follow("lesson=07-figure-7&step=2")
+        self.follow("lesson=07-figure-7&step=4")
+        self.script("player.next()")  # This shows the answer.
         self.find("#next").click()
         self.wait(lambda: self.each("#logs .strip"))
         self.assertEqual(self.script("return scrollY"), 0)

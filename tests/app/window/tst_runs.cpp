@@ -170,6 +170,10 @@ private Q_SLOTS:
         EVENTUALLY(verdicts() == u"✓ holds|✕ violated");
         QVERIFY(!topBar().contains(u"SAFETY") && run("view.dock.outcomes"));
         const auto* table = m_window->findChild<app::OutcomesPanel*>();
+        QTest::qWait(5000);
+        for (int r = 0; r < table->rowCount(); ++r)
+            qInfo() << table->item(r, 0)->text() << table->item(r, 1)->text()
+                    << table->item(r, 2)->text(); // DEBUG
         EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"29"));
         QVERIFY(!table->item(1, 1)->text().contains(u"29"));
         EVENTUALLY(table->item(2, 1)->text() == table->item(2, 2)->text()); // the duration
@@ -559,11 +563,12 @@ private Q_SLOTS:
         QVERIFY(told);
         std::vector<raft::scenario::Moment> captions = told->report.moments;
         std::erase_if(captions, [](const auto& moment) { return moment.caption.empty(); });
-        const std::uint64_t quiz = captions.at(3).n;
+        const std::uint64_t quiz = captions.at(6).n;
         const auto goesOnToQuiz = [&] {
-            if (left().state().n < quiz)
+            const bool isThere = m_window->lessons().bar().caption().startsWith(u"S1 has heard");
+            if (!isThere)
                 run("scenario.next");
-            return left().state().n >= quiz;
+            return isThere;
         };
         EVENTUALLY(goesOnToQuiz());
         QCOMPARE(left().state().n, quiz);

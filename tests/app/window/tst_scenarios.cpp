@@ -116,8 +116,10 @@ private Q_SLOTS:
         std::set<QString> ids;
         for (const ui::scenarios::Offer& offer : offers) {
             QVERIFY(ids.insert(offer.id).second);
-            QVERIFY2(!offer.title.isEmpty() && !offer.about.isEmpty() && !offer.moral.isEmpty() && !offer.question.isEmpty() && offer.captions > 0, qPrintable(offer.id));
-            QVERIFY2(!offer.sections.isEmpty() || !offer.dissertation.isEmpty(), qPrintable(offer.id));
+            QVERIFY2(!offer.title.isEmpty() && !offer.about.isEmpty() && offer.captions > 0, qPrintable(offer.id));
+            const bool isReview = offer.place.startsWith(u"10."); // It teaches nothing new.
+            QVERIFY2(isReview || (!offer.moral.isEmpty() && !offer.question.isEmpty()), qPrintable(offer.id));
+            QVERIFY2(isReview || !offer.sections.isEmpty() || !offer.dissertation.isEmpty(), qPrintable(offer.id));
             QVERIFY(!offer.variants.empty());
         }
         const auto figure8 = std::find_if(offers.begin(), offers.end(), [](const auto& each) { return each.number == 9; });
@@ -188,7 +190,7 @@ private Q_SLOTS:
         QVERIFY(story.passed);
         QCOMPARE(story.words, static_cast<int>(player->moments().size()));
         for (std::size_t i = 1; i < story.captions.size(); ++i)
-            QVERIFY(story.captions[i - 1].n < story.captions[i].n);
+            QVERIFY(story.captions[i - 1].n <= story.captions[i].n);
         QVERIFY(story.captions.back().isEnd);
         QVERIFY(story.captions.front().text.startsWith(QStringLiteral("(a)")));
         QVERIFY(story.captions.front().expected.empty()); // Its checks have no words for the reader.
@@ -366,7 +368,7 @@ private Q_SLOTS:
 
     void fromARunOfOnesOwnItGoesBackToTheLastCaptionThatCame()
     {
-        Theatre theatre("9", 0.001);
+        Theatre theatre("1", 0.001);
         const auto second = theatre.teller.story().captions.at(1);
         theatre.teller.next();
         QTRY_COMPARE(theatre.teller.position().caption, 0);

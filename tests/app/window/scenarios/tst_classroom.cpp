@@ -171,11 +171,11 @@ private Q_SLOTS:
                           && room.session.state().n == caption.n);
                 if (caption.question)
                     QVERIFY(room.click("Show answer") && room.shows("The answer is"));
-                QVERIFY(room.click(caption.isEnd ? "Next lesson" : "Next"));
+                QVERIFY(room.click(caption.isEnd ? "Next stop" : "Next"));
             }
             PATIENTLY(room.teller.story().title != story.title);
         }
-        QCOMPARE(room.teller.story().title, "Two candidates at once"); // the next one on the path
+        QCOMPARE(room.teller.story().title, "The leader repairs a log"); // the next one on the path
         QVERIFY(room.hasPanel("logs") && !room.hasPanel("legend"));
         const auto isDoneInChapter = [](const auto& offer) { return offer.isDone && offer.minutes == 0; };
         QCOMPARE(std::ranges::count_if(app::Syllabus().offers(), isDoneInChapter), 6);

@@ -206,7 +206,7 @@ private Q_SLOTS:
         Room room;
         QVERIFY(room.open("figure-8"));
         room.window.session().pause();
-        QVERIFY(room.goTo(5));
+        QVERIFY(room.goTo(10));
         QStringList labels = wholewindow::labelsIn(room.window);
         for (QString& label : labels)
             label = label.section(u':', 0, 0);
@@ -345,17 +345,17 @@ private Q_SLOTS:
         QVERIFY(room.open("07-figure-7") && room.goTo(0));
         QCOMPARE(room.button("Four")->property("kind"), "answer");
         QVERIFY(room.button("Show answer")->property("kind") != "primary");
-        QVERIFY(room.goTo(1));
+        QVERIFY(room.goTo(3) && room.story.revealAnswer());
         room.button("Next")->click();
         QVERIFY(
             eventually([&] { return room.shows("prevLogIndex is 10, the log ends at index 9: reject"); }));
-        QCOMPARE(room.teller.position().caption, 1);
+        QCOMPARE(room.teller.position().caption, 3);
         room.button("Next")->click();
         QVERIFY(room.shows("took 19 rejections") && !room.window.session().isRunning());
 
         // A way that nobody interrupts ends at its caption too.
-        const ui::scenarios::Caption last = room.teller.story().captions.at(4);
-        QVERIFY(room.goTo(4));
+        const ui::scenarios::Caption last = room.teller.story().captions.at(6);
+        QVERIFY(room.goTo(6));
         room.window.session().stepBack();
         room.button("Next")->click();
         QVERIFY(eventually([&] { return room.shows(last.text); }));

@@ -116,7 +116,7 @@ private Q_SLOTS:
     {
         Room room;
         const auto* page = room.window.findChild<ui::PageView*>();
-        QVERIFY(room.open("09-figure-8") && room.window.actions().trigger("view.dock.page") && room.goTo(3));
+        QVERIFY(room.open("09-figure-8") && room.window.actions().trigger("view.dock.page") && room.goTo(6));
         QVERIFY(page->itemName(0).startsWith("Answer the question first"));
         QVERIFY(room.story.revealAnswer());
         QVERIFY2(page->itemName(1).contains("currentTerm is"), qPrintable(page->itemName(1)));
@@ -131,9 +131,9 @@ private Q_SLOTS:
         QVERIFY(room.button("With a broken rule") && !room.button("Standard") && room.button("Figure 8 (e)"));
         room.button("Figure 8 (e)")->click();
         QVERIFY(eventually([&] { return room.teller.isOn() && room.teller.player()->variant() == "e"; }));
-        QVERIFY(eventually([&] { return room.teller.position().caption == 3; })); // where the variants part
+        QVERIFY(eventually([&] { return room.teller.position().caption == 7; })); // where the variants part
         room.window.openScenario("07-figure-7", "by-terms");                      // as the gallery does
-        QVERIFY(eventually([&] { return room.shows("S1 is the leader of term 8"); }));
+        QVERIFY(eventually([&] { return room.shows("S1 wins without"); }));
     }
 
     void theToolbarHasEveryCommandOfAnExercise()
@@ -305,7 +305,7 @@ private Q_SLOTS:
     void theFilmOfALearnersRunHasTheCaptionsUpToItsFork()
     {
         Room room;
-        QVERIFY(room.open("09-figure-8") && room.goTo(1));
+        QVERIFY(room.open("09-figure-8") && room.goTo(2));
         const std::uint64_t fork = room.window.session().state().n;
         room.window.session().submit(raft::cluster::command::KillNode{raft::NodeId("S3")});
         QVERIFY(eventually(

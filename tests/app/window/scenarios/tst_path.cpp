@@ -90,6 +90,9 @@ private Q_SLOTS:
                 QVERIFY(finish(*room, true));
             }
             QVERIFY(room->shows(QStringLiteral("Stop %1 of 22").arg(stop)));
+            if (stop == 11)
+                QVERIFY(opensWith(*room, "Previous stop") && finish(*room, true)
+                        && opensWith(*room, "Next stop"));
             QVERIFY(stop != 10 || room->button("Again with Ask me") != nullptr);
             QVERIFY(!room->shows("Par:") && room->button("With ") == nullptr);
         }

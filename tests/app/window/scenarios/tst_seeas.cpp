@@ -163,7 +163,7 @@ private Q_SLOTS:
     void twoLessonsShowOneMomentAsANodeAndThenInTruth()
     {
         for (const auto& [name, caption] :
-             {std::pair("00-intro-6-partition", 3U), {"04-leader-crash-and-return", 1U}}) {
+             {std::pair("00-intro-6-partition", 3U), {"04-leader-crash-and-return", 2U}}) {
             lessonroom::Room room;
             const ui::Session& session = room.window.session();
             QVERIFY(room.open(name) && room.goTo(caption));

@@ -198,8 +198,8 @@ private Q_SLOTS:
     void theWayThroughFigure8TellsTheVotesThatWin()
     {
         const auto lesson = scenario::run(*scenario::find("09-figure-8"));
-        const scenario::Moment& from = lesson->report.moments.at(4);
-        const scenario::Moment& to = lesson->report.moments.at(5);
+        const scenario::Moment& from = lesson->report.moments.at(9);
+        const scenario::Moment& to = lesson->report.moments.at(10);
         Walk walk(lesson->lab->trace());
         QStringList told;
         for (const ui::WayLeg& leg :
@@ -218,8 +218,8 @@ private Q_SLOTS:
     void theWayThroughFigure7ShowsEachRejection()
     {
         const auto lesson = scenario::run(*scenario::find("07-figure-7"));
-        const scenario::Moment& from = lesson->report.moments.at(1);
-        const scenario::Moment& to = lesson->report.moments.at(2);
+        const scenario::Moment& from = lesson->report.moments.at(3);
+        const scenario::Moment& to = lesson->report.moments.at(4);
         Walk walk(lesson->lab->trace());
         std::map<QString, std::chrono::milliseconds> shown;
         std::chrono::milliseconds whole{};

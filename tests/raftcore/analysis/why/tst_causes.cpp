@@ -443,14 +443,14 @@ private Q_SLOTS:
         std::vector<scenario::Moment> captions = run->report.moments;
         std::erase_if(captions, [](const scenario::Moment& moment) { return moment.caption.empty(); });
         trace::History history(run->lab->trace());
-        for (const std::size_t caption : {4U, 5U}) {
+        for (const std::size_t caption : {7U, 9U}) {
             const trace::ClusterState& state = history.stateAfter(captions.at(caption - 1).n);
             const ui::why::Answer answer =
                 firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
             QCOMPARE(ui::why::commitStatusOf(state, history.store().header()).reason
                          == Text("new entries only"),
-                     caption == 4);
+                     caption == 7);
             QVERIFY2(
                 answer.verdict.contains(
                     "from term 2, so S1 can commit it only by committing an entry from its own term, 4."),

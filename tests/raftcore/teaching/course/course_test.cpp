@@ -473,7 +473,7 @@ void TestCourse::shippedCourseHasEverythingOnce()
     for (const Chapter& chapter : course.chapters) {
         for (const Lesson& lesson : chapter.lessons) {
             QVERIFY(ids.insert(lesson.id).second);
-            QVERIFY(lesson.scenario.exercise || lesson.scenario.isPractice
+            QVERIFY(lesson.scenario.lesson == 0
                     || std::exchange(number, lesson.scenario.lesson) <= lesson.scenario.lesson);
         }
     }
