@@ -2196,6 +2196,10 @@
         <source>One line of Raft is changed. First answer the question.</source>
         <translation>Eine Zeile von Raft ist geändert. Beantworten Sie zuerst die Frage.</translation>
     </message>
+    <message>
+        <source>Previous stop</source>
+        <translation>Vorige Station</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentController</name>

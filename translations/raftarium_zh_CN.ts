@@ -2193,6 +2193,10 @@
         <source>One line of Raft is changed. First answer the question.</source>
         <translation>Raft 的一行被改动了。请先回答问题。</translation>
     </message>
+    <message>
+        <source>Previous stop</source>
+        <translation>上一站</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentController</name>

@@ -62,7 +62,7 @@ function notify(text, duration = 6000) {
 }
 
 /** @param {View} view */
-function drawSummary({film, frame, shows, isAsking, viewpoint}) {
+function drawSummary({film, frame, shows, isAsking, isSelfPaced, viewpoint}) {
   const [leader, term, committed, violations, status, headline, reason] = rowAt(film.summary, frame);
   /** @type {(label: string, value: string | number, classes?: string) => HTMLElement} */
   const fact = (label, value, classes = "") =>
@@ -71,7 +71,7 @@ function drawSummary({film, frame, shows, isAsking, viewpoint}) {
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
   const answer = html("div", "status", html("dd", ["right", "wrong", "", "overdue"][status], film.texts[headline]),
     html("dt", "", html(engine && film.texts[reason] ? "button" : "span", "plain", film.texts[reason])));
-  answer.classList.toggle("unused", Boolean(isAsking));
+  answer.classList.toggle("unused", Boolean(isAsking || isSelfPaced));
   update(byId("summary"),
     shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
     shows("terms") ? fact(viewpoint ? labels.term : labels.highestTerm, term) : "",

@@ -611,7 +611,8 @@ class Player {
     /** @type {Moment} */
     const moment = {film, frame, time, selected: this.selected, step: told,
       highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
-      majorities: isAtCaption ? caption.majorities : [], isSelfPaced: this.isSelfPaced && !this.isLive,
+      majorities: isAtCaption ? caption.majorities : [],
+      isSelfPaced: this.isSelfPaced && (!this.isLive || Boolean(this.challenge())),
       speed, isSlow: speed <= film.style.fastestSlowMotion && film.nodes.length <= film.style.maxNodesWithLargeMessages,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.story.showsValues)};

@@ -176,6 +176,9 @@ void LinearityCheck::takeChanges(Index index, const trace::Applied& applied)
     for (const trace::KeyChange& change : applied.changes) {
         const std::uint32_t place = keyOf(change.key);
         KeyRecord& key = m_keys[place];
+        // An entry that was committed before the trace is first followed when a restarted node applies it again.
+        if (index < key.versions.back().index)
+            continue;
         if (key.records.size() >= mostOfKey)
             forget(key);
         setVersion(key, index, true, change.value);

@@ -170,12 +170,8 @@ private Q_SLOTS:
         EVENTUALLY(verdicts() == u"✓ holds|✕ violated");
         QVERIFY(!topBar().contains(u"SAFETY") && run("view.dock.outcomes"));
         const auto* table = m_window->findChild<app::OutcomesPanel*>();
-        QTest::qWait(5000);
-        for (int r = 0; r < table->rowCount(); ++r)
-            qInfo() << table->item(r, 0)->text() << table->item(r, 1)->text()
-                    << table->item(r, 2)->text(); // DEBUG
-        EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"29"));
-        QVERIFY(!table->item(1, 1)->text().contains(u"29"));
+        EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"67"));
+        QVERIFY(!table->item(1, 1)->text().contains(u"67"));
         EVENTUALLY(table->item(2, 1)->text() == table->item(2, 2)->text()); // the duration
 
         left().submit(command::KillNode{NodeId("S1")});

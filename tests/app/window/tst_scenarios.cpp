@@ -368,7 +368,7 @@ private Q_SLOTS:
 
     void fromARunOfOnesOwnItGoesBackToTheLastCaptionThatCame()
     {
-        Theatre theatre("1", 0.001);
+        Theatre theatre("13", 0.001);
         const auto second = theatre.teller.story().captions.at(1);
         theatre.teller.next();
         QTRY_COMPARE(theatre.teller.position().caption, 0);

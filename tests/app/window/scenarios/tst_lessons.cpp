@@ -90,8 +90,9 @@ private Q_SLOTS:
         for (const QString& name : lessonsOr({"06-quorum-lost", "09-figure-8", "25-membership-joint"})) {
             QVERIFY(room.open(name) && room.window.actions().trigger("view.why"));
             const auto captions = room.teller.story().captions;
-            const auto asks =
-                std::ranges::find_if(captions, [](const auto& each) { return each.question.has_value(); });
+            // Between two questions, the picture withholds the answer to the second.
+            const auto asks = std::ranges::adjacent_find(
+                captions, [](const auto& one, const auto& next) { return one.question && !next.question; });
             QVERIFY(room.goTo(static_cast<std::size_t>(asks - captions.begin())));
             room.button("Take over")->click(); // The toolbar must not answer it either.
             QVERIFY(eventually([&] { return why->isSettled(); }));
