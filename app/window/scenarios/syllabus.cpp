@@ -90,9 +90,9 @@ QString Syllabus::numberOf(const QString& id)
 
 const raft::course::Lesson* Syllabus::stopOf(const Place& place)
 {
-    const std::vector<Item> path = items(true);
+    const std::vector<Item> path = place.isOnPath ? items(true) : std::vector<Item>();
     const auto found = std::ranges::find(path, place.lesson, &Item::id);
-    return place.isOnPath && found != path.end() ? found->lesson : nullptr;
+    return found != path.end() ? found->lesson : nullptr;
 }
 
 std::vector<ui::scenarios::Offer> Syllabus::offers()

@@ -91,8 +91,12 @@ private Q_SLOTS:
             QVERIFY(room.open(name) && room.window.actions().trigger("view.why"));
             const auto captions = room.teller.story().captions;
             // Between two questions, the picture withholds the answer to the second.
-            const auto asks = std::ranges::adjacent_find(
-                captions, [](const auto& one, const auto& next) { return one.question && !next.question; });
+            auto asks =
+                std::ranges::find_if(captions, [](const auto& each) { return each.question.has_value(); });
+            if (asks == captions.end()) // The rules on one page ask nothing.
+                continue;
+            while (asks + 1 != captions.end() && asks[1].question)
+                ++asks;
             QVERIFY(room.goTo(static_cast<std::size_t>(asks - captions.begin())));
             room.button("Take over")->click(); // The toolbar must not answer it either.
             QVERIFY(eventually([&] { return why->isSettled(); }));
