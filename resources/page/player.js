@@ -363,7 +363,8 @@ class Player {
   }
 
   markDone() {
-    if (this.lesson && !this.lesson.link && !this.story.returnsTo && this.isLastOfStop()) progress.complete(this.lesson);
+    if (this.lesson && !this.lesson.link && !this.story.returnsTo && this.isLastOfStop())
+      progress.complete(this.lesson);
   }
 
   /** The link to the lesson and its variant, or to the attempt at an exercise. */

@@ -11,7 +11,7 @@ import pathlib
 import re
 import sys
 
-TOLD = {"title", "about", "moral", "caption", "why", "text", "answers", "say", "try", "hints"}  # members that are words for a person
+TOLD = {"title", "about", "moral", "caption", "why", "text", "answers", "say", "try", "hints", "sheet"}  # members that are words for a person
 # Nodes and numbers, and the words of the program and of commands, stay as they are.
 KEPT = (("names in braces", r"\{[^}]*\}"), ("sections", r"§[\d.]*\d"), ("nodes", r"\bS\d+"), ("numbers", r"\d+"),
         ("values", r"\bx = \w+"),

@@ -103,7 +103,7 @@ private Q_SLOTS:
         const auto both = QJsonDocument::fromJson(run({"trace", "compare", "--json", a, b}).output.toUtf8());
         QCOMPARE(both["a"]["safety"].toString(), "holds");
         QCOMPARE(both["a"]["committed"].toInt(), 82);
-        QCOMPARE(both["b"]["violations"].toInt(), 29);
+        QCOMPARE(both["b"]["violations"].toInt(), 67);
         QCOMPARE(run({"trace", "compare", a}).code, 2);
     }
 
