@@ -135,7 +135,7 @@ void LessonController::connectProgress()
     connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
         if (isOfCourse())
             m_syllabus->enter(*playing());
-        if (stop() != nullptr && stop()->introduces)
+        if (isAtSelfPacedStop())
             m_lesson->teller().makeSelfPaced();
     });
     connect(m_lesson, &LessonPlayer::reached, this, [this](int caption) {
@@ -331,6 +331,12 @@ const raft::course::Lesson* LessonController::stop() const
                                                                                      : nullptr;
 }
 
+bool LessonController::isAtSelfPacedStop() const
+{
+    const raft::course::Lesson* played = stop();
+    return played != nullptr && played->introduces;
+}
+
 bool LessonController::isRefuting() const
 {
     const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
@@ -355,8 +361,8 @@ bool LessonController::isGuided() const
 }
 bool LessonController::keepsToKnownWords() const
 {
-    return stop() != nullptr && stop()->introduces
-        && (lessonLeads() || (m_exercise->isShown() && playing()->exercise->isChallenge()));
+    return (lessonLeads() || (m_exercise->isShown() && playing()->exercise->isChallenge()))
+        && isAtSelfPacedStop();
 }
 bool LessonController::hasOpenQuestion() const
 {
@@ -464,8 +470,7 @@ void LessonController::labelNeighbors()
         endings.front().title = tr("Standard", "the default variant of a lesson");
         const QString shown = QString::fromStdString(m_lesson->teller().player()->variant());
         std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
-        if (stop() != nullptr
-            && stop()->introduces) // Their titles have words that the path does not explain.
+        if (isAtSelfPacedStop()) // Their titles have words that the path does not explain.
             endings.clear();
         const auto isIdle = [](const raft::scenario::Step& step) { return step.commands.empty(); };
         if (playing()->isPractice)

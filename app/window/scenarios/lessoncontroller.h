@@ -104,6 +104,7 @@ private:
     bool isTellingAttempt() const;
     bool isOfCourse() const; // The lesson or exercise that is on counts for the progress, and has neighbors.
     const raft::course::Lesson* stop() const;        // null unless what is on is played on the path
+    bool isAtSelfPacedStop() const;                  // It lists what it introduces.
     bool isRefuting() const;                         // A wrong answer has played this variant.
     static Scenario freshly(const Scenario& lesson); // A practice gets new logs.
     void next();                                     // in the question of Ask me, or else in the lesson

@@ -81,6 +81,24 @@ void hideMajorities(Picture& picture)
     }
 }
 
+// A few words on a node, in the painter's font.
+QSizeF sizeOfTag(const QPainter& painter, const QString& words, const ui::Theme& theme)
+{
+    return painter.fontMetrics().size(0, words) + QSizeF(theme.scaled(10), 2);
+}
+
+void drawTag(QPainter& painter, QPointF center, const QString& words, const QPen& edge,
+             const ui::Theme& theme)
+{
+    QRectF box(QPointF(), sizeOfTag(painter, words, theme));
+    box.moveCenter(center);
+    painter.setPen(edge);
+    painter.setBrush(theme.color(ui::ColorRole::Raised));
+    painter.drawRoundedRect(box, 5, 5);
+    painter.setPen(theme.color(ui::ColorRole::Text));
+    painter.drawText(box, Qt::AlignCenter, words);
+}
+
 void drawFirstValue(QPainter& painter, const NodeShape& node, const raft::trace::KeyValues& values,
                     const ui::Theme& theme)
 {
@@ -89,13 +107,9 @@ void drawFirstValue(QPainter& painter, const NodeShape& node, const raft::trace:
     const auto& [key, value] = *values.begin();
     const QString text = QStringLiteral("%1 = %2").arg(ui::text::plain(key, 8), ui::text::plain(value, 8));
     painter.setFont(theme.font(node.showsTerm ? ui::FontRole::SmallStrong : ui::FontRole::Heading));
-    QRectF box(QPointF(), painter.fontMetrics().size(0, text) + QSizeF(theme.scaled(10), 2));
-    box.moveCenter(node.center + QPointF(0, node.showsTerm ? node.radius * 0.35 + box.height() / 2 : 0));
-    painter.setPen(theme.color(ui::ColorRole::Border));
-    painter.setBrush(theme.color(ui::ColorRole::Raised));
-    painter.drawRoundedRect(box, 5, 5);
-    painter.setPen(theme.color(ui::ColorRole::Text));
-    painter.drawText(box, Qt::AlignCenter, text);
+    const double height = sizeOfTag(painter, text, theme).height();
+    drawTag(painter, node.center + QPointF(0, node.showsTerm ? node.radius * 0.35 + height / 2 : 0), text,
+            QPen(theme.color(ui::ColorRole::Border)), theme);
 }
 
 void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, const ui::Theme& theme)
@@ -137,13 +151,9 @@ void drawMark(QPainter& painter, const NodeShape& node, const QString& words, co
     painter.setBrush(Qt::NoBrush);
     painter.drawEllipse(node.center, node.radius * 1.1, node.radius * 1.1);
     painter.setFont(theme.font(ui::FontRole::SmallStrong));
-    QRectF box(QPointF(), painter.fontMetrics().size(0, words) + QSizeF(theme.scaled(10), 2));
-    box.moveCenter(node.center + QPointF(0, std::max(node.radius - (box.height() / 2), box.height())));
-    painter.setPen(QPen(theme.color(ui::ColorRole::Alarm), 1.5));
-    painter.setBrush(theme.color(ui::ColorRole::Raised));
-    painter.drawRoundedRect(box, 5, 5);
-    painter.setPen(theme.color(ui::ColorRole::Text));
-    painter.drawText(box, Qt::AlignCenter, words);
+    const double height = sizeOfTag(painter, words, theme).height();
+    drawTag(painter, node.center + QPointF(0, std::max(node.radius - (height / 2), height)), words,
+            QPen(theme.color(ui::ColorRole::Alarm), 1.5), theme);
 }
 
 void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape& to, const ui::Theme& theme)

@@ -217,13 +217,13 @@ void Syllabus::noteAnswer(bool isRight, const QString& lessonToReview)
 {
     m_current.hasAnswered = true;
     m_current.hasMissed |= !isRight;
-    if (!isRight)
+    if (!isRight) {
         setListed(repeatSetting, m_current.lesson, true);
-    for (const Item& item : items(false)) {
-        if (!isRight && !lessonToReview.isEmpty()
-            && QFileInfo(QString::fromStdString(item.lesson->scenario.path)).completeBaseName()
-                == lessonToReview)
-            setListed(repeatSetting, item.id, true);
+        for (const Item& item : items(false)) {
+            const QFileInfo file(QString::fromStdString(item.lesson->scenario.path));
+            if (!lessonToReview.isEmpty() && file.completeBaseName() == lessonToReview)
+                setListed(repeatSetting, item.id, true);
+        }
     }
     keep(m_current);
 }

@@ -209,6 +209,20 @@ private:
             && commit->second.first <= last && last <= commit->second.last;
     }
 
+    // A sentence that points out just its sender and its receiver is about that request, even a heartbeat.
+    [[nodiscard]] std::optional<Overlay> requestBetweenPair() const
+    {
+        if (m_focus.source != Focus::Source::Sentence || m_focus.nodes.size() != 2)
+            return std::nullopt;
+        for (const auto& [id, packet] : m_state.inFlight) {
+            if (!m_focus.has(packet.from) || !m_focus.has(packet.to))
+                continue;
+            if (std::optional<Overlay> request = overlayOf(id, m_state, *m_viewing.header))
+                return request;
+        }
+        return std::nullopt;
+    }
+
     // The packet in focus, or else the one of its nodes that tells the most.
     [[nodiscard]] std::optional<Overlay> requestInFocus() const
     {
@@ -217,13 +231,8 @@ private:
             return withConflict(*own, m_viewing.news);
         if (!m_viewing.isSlow)
             return std::nullopt;
-        // A sentence that points out just its sender and its receiver is about this request, even a heartbeat.
-        const bool isAboutPair = m_focus.source == Focus::Source::Sentence && m_focus.nodes.size() == 2;
-        for (const auto& [id, packet] : m_state.inFlight) {
-            const bool isBetween = isAboutPair && m_focus.has(packet.from) && m_focus.has(packet.to);
-            if (auto flying = isBetween ? overlayOf(id, m_state, header) : std::nullopt)
-                return flying;
-        }
+        if (std::optional<Overlay> between = requestBetweenPair())
+            return between;
         std::optional<Overlay> best;
         const auto rankOf = [](const Overlay& each) {
             return std::pair(each.replaced.has_value(), each.verdict == Overlay::Verdict::Mismatch);
