@@ -70,8 +70,8 @@ endif()
 if(RAFTARIUM_ENGINE)
   include(resources/cmake/rapidjson.cmake)
   if(NOT RAFTARIUM_WEBASSEMBLY)
-    find_path(B2_INCLUDE_DIR blake2.h REQUIRED) # libb2
-    find_library(B2_LIBRARY b2 REQUIRED)
+    list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/resources/cmake)
+    find_package(B2 MODULE REQUIRED)
   endif()
 endif()
 

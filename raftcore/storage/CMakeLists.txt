@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: MIT
 # It calls SQLite directly, because Qt Sql converts every value.
 find_package(SQLite3 REQUIRED)
+if(NOT TARGET SQLite3::SQLite3) # CMake 4.3 has renamed the target.
+  add_library(SQLite3::SQLite3 INTERFACE IMPORTED)
+  target_link_libraries(SQLite3::SQLite3 INTERFACE SQLite::SQLite3)
+endif()
 raftarium_library(raftcore_storage
   SOURCES
     backup.cpp backup.h
@@ -24,5 +28,4 @@ raftarium_library(raftcore_storage
     volume.cpp volume.h
     witness.cpp witness.h
   LINK raftcore_consensus raftcore_files Qt6::Core
-  PRIVATE_LINK ${SQLite3_LIBRARIES} ZLIB::ZLIB)
-target_include_directories(raftcore_storage SYSTEM PRIVATE ${SQLite3_INCLUDE_DIRS})
+  PRIVATE_LINK SQLite3::SQLite3 ZLIB::ZLIB)

@@ -21,6 +21,7 @@ endfunction()
 export_libraries(RaftariumConsensus consensus)
 if(TARGET raftcore_node)
   export_libraries(RaftariumNode platform text files wire storage network trace node cluster)
+  install(FILES cmake/FindB2.cmake DESTINATION ${package_directory})
   install(FILES packaging/LICENSE.rapidjson DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/libraftarium-dev)
 endif()
 

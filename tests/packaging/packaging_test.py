@@ -48,7 +48,14 @@ class Library(Case):
         prefix = (self.place / "prefix").rename(self.place / "moved prefix")
         for file in prefix.rglob("*.cmake"):
             self.assertNotIn(str(SOURCE), file.read_text())
+            self.assertNotRegex(file.read_text(), r'INTERFACE_\w+ "(?:[^"]*[;:])?/', "an absolute path")
+        # The libraries that we depend on are elsewhere too, as on another machine.
+        elsewhere = [prefix / "lib" / f"lib{name}.so" for name in ("b2", "sqlite3")]
+        for library in elsewhere:
+            library.symlink_to(self.call("c++", f"-print-file-name={library.name}").strip())
         self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}")
+        for library in elsewhere:
+            self.assertIn(str(library), self.call("ninja", "-C", "build", "-t", "commands", "first"))
         self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}", "-DCOMPONENTS=consensus", has_qt=False)
 
     def test_a_subproject_leaves_its_parent_alone(self):
