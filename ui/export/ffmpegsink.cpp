@@ -48,14 +48,18 @@ QStringList FfmpegSink::arguments(QSize size, int framesASecond) const
                     QStringLiteral("-f"), QStringLiteral("rawvideo"), QStringLiteral("-pix_fmt"), QStringLiteral("bgra"),
                     QStringLiteral("-s"), QStringLiteral("%1x%2").arg(size.width()).arg(size.height()),
                     QStringLiteral("-r"), QString::number(framesASecond), QStringLiteral("-i"), QStringLiteral("-"), QStringLiteral("-an")};
+    // Left alone, ffmpeg converts by BT.601 and says nothing, while players assume BT.709 from 720p on. The frames
+    // are sRGB, which has the primaries of BT.709 but a transfer curve of its own.
+    all << QStringLiteral("-vf") << QStringLiteral("scale=out_color_matrix=bt709:out_range=tv:flags=accurate_rnd,format=yuv420p,"
+                                                   "setparams=colorspace=bt709:range=tv:color_primaries=bt709:color_trc=iec61966-2-1");
     if (m_kind == Kind::Mp4) {
         all << QStringLiteral("-c:v") << QStringLiteral("libx264") << QStringLiteral("-preset") << QStringLiteral("medium") << QStringLiteral("-crf")
-            << QStringLiteral("18") << QStringLiteral("-pix_fmt") << QStringLiteral("yuv420p") << QStringLiteral("-movflags")
+            << QStringLiteral("18") << QStringLiteral("-movflags")
             << QStringLiteral("+faststart") << QStringLiteral("-f") << QStringLiteral("mp4");
     } else {
         all << QStringLiteral("-c:v") << QStringLiteral("libvpx-vp9") << QStringLiteral("-crf") << QStringLiteral("28") << QStringLiteral("-b:v")
             << QStringLiteral("0") << QStringLiteral("-deadline") << QStringLiteral("good") << QStringLiteral("-cpu-used") << QStringLiteral("4")
-            << QStringLiteral("-pix_fmt") << QStringLiteral("yuv420p") << QStringLiteral("-f") << QStringLiteral("webm");
+            << QStringLiteral("-f") << QStringLiteral("webm");
     }
     return all << m_part;
 }

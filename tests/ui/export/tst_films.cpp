@@ -12,6 +12,7 @@
 #include <QImageReader>
 #include <QMovie>
 #include <QPainter>
+#include <QProcess>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
@@ -228,6 +229,48 @@ private Q_SLOTS:
         QCOMPARE(progressed.count(), 11);
         QCOMPARE(QFileInfo(path).size(), qint64{320} * 180 * 4 * 11);
         QVERIFY(!hasTemporaryFiles(folder));
+    }
+
+    void aPlayerShowsEachTermInItsColor()
+    {
+        const QString ffmpeg = FfmpegSink::findProgram();
+        QVERIFY2(!ffmpeg.isEmpty(), "ffmpeg is missing");
+        const auto outputOf = [](const QString& name, const QString& options, const QString& file) {
+            QProcess process;
+            process.start(name, QStringList{QStringLiteral("-i"), file} + options.split(u' '));
+            process.waitForFinished(patienceMs);
+            return process.readAllStandardOutput();
+        };
+        const ThemeManager themes;
+        constexpr int terms = 8, width = 1280, height = 720, stripe = width / terms;
+        QImage stripes(width, height, QImage::Format_RGB32);
+        for (int term = 1; term <= terms; ++term)
+            QPainter(&stripes).fillRect((term - 1) * stripe, 0, stripe, height, themes.theme().termColor(static_cast<std::uint64_t>(term)));
+        FilmOptions options = shortFilm();
+        options.size = stripes.size();
+        options.framesASecond = 1;
+        for (const auto kind : {FfmpegSink::Kind::Mp4, FfmpegSink::Kind::WebM}) {
+            const QString path = folder.filePath(QStringLiteral("terms"));
+            Film film(options, [&](const Shot&) { return stripes; }, std::make_unique<FfmpegSink>(ffmpeg, kind));
+            QSignalSpy finished(&film, &Film::finished);
+            film.start(path);
+            QVERIFY(finished.wait(patienceMs));
+            QCOMPARE(outputOf(QStringLiteral("ffprobe"), QStringLiteral("-show_entries stream=color_range,color_space,color_primaries -of csv"), path).trimmed(),
+                     "stream,tv,bt709,bt709");
+            // The samples as they are stored, converted by the formulas of BT.709 and not by ffmpeg.
+            const QByteArray planes = outputOf(ffmpeg, QStringLiteral("-frames:v 1 -f rawvideo -"), path);
+            QCOMPARE(planes.size(), width * height * 3 / 2);
+            const auto sample = [&planes](int at) { return static_cast<double>(static_cast<unsigned char>(planes[at])); };
+            for (int x = stripe / 2; x < width; x += stripe) {
+                const double luma = (sample(x) - 16) / 219;
+                const double blue = luma + 1.8556 * (sample(width * height + x / 2) - 128) / 224;
+                const double red = luma + 1.5748 * (sample(width * height * 5 / 4 + x / 2) - 128) / 224;
+                const double green = (luma - 0.2126 * red - 0.0722 * blue) / 0.7152;
+                const QColor drawn = stripes.pixelColor(x, 0);
+                const double error = std::max({std::abs(255 * red - drawn.red()), std::abs(255 * green - drawn.green()), std::abs(255 * blue - drawn.blue())});
+                QVERIFY2(error < 3, qPrintable(QStringLiteral("%1 is off by %2 of 255").arg(drawn.name()).arg(error)));
+            }
+        }
     }
 
     void whenFfmpegFailsThePersonHearsItsWordsAndNoFileStays()
