@@ -8189,9 +8189,9 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     </message>
     <message>
         <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
         <translation>Liest Logs aus Praktika, etcd, hashicorp/raft und ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
-Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/logs.md beschreibt Zeilen und Muster.</translation>
+Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/reference/logs.md beschreibt Zeilen und Muster.</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8340,9 +8340,9 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
     </message>
     <message>
         <source>Formats: %1.
-A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+A run that the format cannot express is refused. The file - is standard input. docs/reference/exports.md describes each format.</source>
         <translation>Formate: %1.
-Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist die Standardeingabe. docs/exports.md beschreibt die Formate.</translation>
+Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist die Standardeingabe. docs/reference/exports.md beschreibt die Formate.</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8990,8 +8990,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>„%1“ ist weder Befehl noch Thema; die Themen sind %2</translation>
     </message>
     <message>
-        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/rules.md for what goes wrong without each rule.</source>
-        <translation>--rule-off NAME schaltet eine Regel von Anfang an aus, --rule NAME=off@2s schaltet sie später um. Groß- und Kleinschreibung spielt keine Rolle. Was ohne die einzelnen Regeln schiefgeht, steht in docs/rules.md.</translation>
+        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/reference/rules.md for what goes wrong without each rule.</source>
+        <translation>--rule-off NAME schaltet eine Regel von Anfang an aus, --rule NAME=off@2s schaltet sie später um. Groß- und Kleinschreibung spielt keine Rolle. Was ohne die einzelnen Regeln schiefgeht, steht in docs/reference/rules.md.</translation>
     </message>
     <message>
         <source>%1 (%2). %3 Off by default.</source>
@@ -9054,8 +9054,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Diese Optionen sind mehrfach möglich. Bei gleicher Zeit gilt die angegebene Reihenfolge; ohne Zeit wirken sie beim Start. Was nie gelingen kann, ist ein ungültiges Argument. Was erst im Lauf scheitert, wird auf der Standardfehlerausgabe gemeldet, und der Lauf geht weiter.</translation>
     </message>
     <message>
-        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/faults.md has the exact effects.</source>
-        <translation>Jede Störung endet mit for=TIME von selbst und wiederholt sich mit every=TIME; times=N begrenzt die Runden. Einstellungen folgen nach Kommas, vor oder nach der Zeit: --kill leader,for=200ms,every=1s@3s. Ein Knoten ist ein Name oder Selektor; siehe „help values“. Die genaue Wirkung steht in docs/faults.md.</translation>
+        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/reference/faults.md has the exact effects.</source>
+        <translation>Jede Störung endet mit for=TIME von selbst und wiederholt sich mit every=TIME; times=N begrenzt die Runden. Einstellungen folgen nach Kommas, vor oder nach der Zeit: --kill leader,for=200ms,every=1s@3s. Ein Knoten ist ein Name oder Selektor; siehe „help values“. Die genaue Wirkung steht in docs/reference/faults.md.</translation>
     </message>
     <message>
         <source>Processes</source>
@@ -9346,8 +9346,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
     </message>
     <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/scenarios.md).</translation>
+        <source>Run the timed commands in this file (docs/reference/scenarios.md).</source>
+        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/reference/scenarios.md).</translation>
     </message>
     <message>
         <source>Save all commands to this file, so that --schedule can repeat the run.</source>
@@ -9402,8 +9402,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Aufzeichnungen eingebetteter Knoten zu einem Lauf vereinen.</translation>
     </message>
     <message>
-        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
-        <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/embedding.md.</translation>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/reference/embedding.md for how a node records.</source>
+        <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/reference/embedding.md.</translation>
     </message>
     <message>
         <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
@@ -11323,8 +11323,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>muss eine Ereignisart wie „role“ sein</translation>
     </message>
     <message>
-        <source>is not a known event kind; see docs/trace-format.md</source>
-        <translation>ist keine bekannte Ereignisart; siehe docs/trace-format.md</translation>
+        <source>is not a known event kind; see docs/reference/trace-format.md</source>
+        <translation>ist keine bekannte Ereignisart; siehe docs/reference/trace-format.md</translation>
     </message>
     <message>
         <source>should name a member of the event, such as “index”</source>
@@ -11335,8 +11335,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>muss der Name einer Eigenschaft oder „any“ sein</translation>
     </message>
     <message>
-        <source>is not a known property; see docs/correctness.md</source>
-        <translation>ist keine bekannte Eigenschaft; siehe docs/correctness.md</translation>
+        <source>is not a known property; see docs/reference/correctness.md</source>
+        <translation>ist keine bekannte Eigenschaft; siehe docs/reference/correctness.md</translation>
     </message>
     <message>
         <source>should be a list of 1 to %1 conditions</source>
@@ -12683,6 +12683,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>should name further variants of the lesson, each once</source>
         <translation>sollte weitere Varianten der Lektion nennen, jede einmal</translation>
     </message>
+    <message>
+        <source>%1 steps down</source>
+        <translation>%1 tritt zurück</translation>
+    </message>
+    <message>
+        <source>%1 hands over its leadership</source>
+        <translation>%1 übergibt die Führung</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12703,8 +12711,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>eine Herausforderung hat keine „hints“, weil die Suche sie liefert</translation>
     </message>
     <message>
-        <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
-        <translation>eine Herausforderung braucht die Timer und Verzögerungen, die docs/break-it.md nennt</translation>
+        <source>a challenge needs the timers and delays that docs/reference/break-it.md lists</source>
+        <translation>eine Herausforderung braucht die Timer und Verzögerungen, die docs/reference/break-it.md nennt</translation>
     </message>
     <message>
         <source>Move %1: %2</source>

@@ -8181,9 +8181,9 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     </message>
     <message>
         <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
         <translation>可读取课程实验、etcd、hashicorp/raft 和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
-文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/logs.md。</translation>
+文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/reference/logs.md。</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8332,9 +8332,9 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
     </message>
     <message>
         <source>Formats: %1.
-A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+A run that the format cannot express is refused. The file - is standard input. docs/reference/exports.md describes each format.</source>
         <translation>格式：%1。
-所选格式无法表示的运行会被拒绝。文件名 - 表示标准输入。各格式详见 docs/exports.md。</translation>
+所选格式无法表示的运行会被拒绝。文件名 - 表示标准输入。各格式详见 docs/reference/exports.md。</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8977,8 +8977,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>没有名为“%1”的命令或主题；主题有：%2</translation>
     </message>
     <message>
-        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/rules.md for what goes wrong without each rule.</source>
-        <translation>用 --rule-off NAME 从一开始就关闭规则，或用 --rule NAME=off@2s 稍后切换。不区分大小写。缺少各规则的后果见 docs/rules.md。</translation>
+        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/reference/rules.md for what goes wrong without each rule.</source>
+        <translation>用 --rule-off NAME 从一开始就关闭规则，或用 --rule NAME=off@2s 稍后切换。不区分大小写。缺少各规则的后果见 docs/reference/rules.md。</translation>
     </message>
     <message>
         <source>%1 (%2). %3 Off by default.</source>
@@ -9041,8 +9041,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>这些选项可多次使用。时间相同的按给定顺序执行；未指定时间的在开始时执行。注定无法执行的视为无效参数。运行中失败的会报告到标准错误，运行照常继续。</translation>
     </message>
     <message>
-        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/faults.md has the exact effects.</source>
-        <translation>每种故障都可用 for=TIME 自动结束、用 every=TIME 重复、用 times=N 限制轮数。设置写在逗号之后，放在时间前后均可：--kill leader,for=200ms,every=1s@3s。节点用名称或选择器表示；见“help values”。确切效果见 docs/faults.md。</translation>
+        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/reference/faults.md has the exact effects.</source>
+        <translation>每种故障都可用 for=TIME 自动结束、用 every=TIME 重复、用 times=N 限制轮数。设置写在逗号之后，放在时间前后均可：--kill leader,for=200ms,every=1s@3s。节点用名称或选择器表示；见“help values”。确切效果见 docs/reference/faults.md。</translation>
     </message>
     <message>
         <source>Processes</source>
@@ -9333,8 +9333,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
     </message>
     <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
+        <source>Run the timed commands in this file (docs/reference/scenarios.md).</source>
+        <translation>执行此文件中的定时命令（docs/reference/scenarios.md）。</translation>
     </message>
     <message>
         <source>Save all commands to this file, so that --schedule can repeat the run.</source>
@@ -9389,8 +9389,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>将各嵌入式节点的运行记录合并为一次运行。</translation>
     </message>
     <message>
-        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
-        <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/embedding.md。</translation>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/reference/embedding.md for how a node records.</source>
+        <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/reference/embedding.md。</translation>
     </message>
     <message>
         <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
@@ -11288,8 +11288,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>应为事件类型，如“role”</translation>
     </message>
     <message>
-        <source>is not a known event kind; see docs/trace-format.md</source>
-        <translation>不是已知的事件类型；参见 docs/trace-format.md</translation>
+        <source>is not a known event kind; see docs/reference/trace-format.md</source>
+        <translation>不是已知的事件类型；参见 docs/reference/trace-format.md</translation>
     </message>
     <message>
         <source>should name a member of the event, such as “index”</source>
@@ -11300,8 +11300,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>应为性质名称或“any”</translation>
     </message>
     <message>
-        <source>is not a known property; see docs/correctness.md</source>
-        <translation>不是已知的性质；参见 docs/correctness.md</translation>
+        <source>is not a known property; see docs/reference/correctness.md</source>
+        <translation>不是已知的性质；参见 docs/reference/correctness.md</translation>
     </message>
     <message>
         <source>should be a list of 1 to %1 conditions</source>
@@ -12656,6 +12656,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>should name further variants of the lesson, each once</source>
         <translation>应列出该课的其他变体，每个只列一次</translation>
     </message>
+    <message>
+        <source>%1 steps down</source>
+        <translation>%1 退位</translation>
+    </message>
+    <message>
+        <source>%1 hands over its leadership</source>
+        <translation>%1 移交领导权</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12676,8 +12684,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>挑战没有“hints”，因为提示由搜索给出</translation>
     </message>
     <message>
-        <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
-        <translation>挑战需要使用 docs/break-it.md 列出的定时器和延迟</translation>
+        <source>a challenge needs the timers and delays that docs/reference/break-it.md lists</source>
+        <translation>挑战需要使用 docs/reference/break-it.md 列出的定时器和延迟</translation>
     </message>
     <message>
         <source>Move %1: %2</source>

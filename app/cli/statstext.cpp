@@ -91,10 +91,11 @@ QString electionCounts(const raft::index::RunIndex& run)
         if (!election.hasLeader)
             failed.push_back(term);
     }
-    const std::size_t terms = leadership.elections().size();
+    const auto tally = leadership.tally();
+    const std::uint64_t terms = tally.won + tally.failed;
     const QString counts = (run.isOfLog() ? StatsTr::tr("%Ln terms: %1 won, %2 with no known winner", nullptr, static_cast<int>(terms))
                                           : StatsTr::tr("%Ln terms: %1 won, %2 without a winner", nullptr, static_cast<int>(terms)))
-                               .arg(text::of(std::uint64_t{terms - failed.size()}), text::of(std::uint64_t{failed.size()}));
+                               .arg(text::of(tally.won), text::of(tally.failed));
     return failed.empty() || !run.knows(raft::trace::Known::Votes) ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
 }
 

@@ -222,12 +222,13 @@ private:
                 nodes << text(node.view());
             for (const std::size_t election : each.elections) {
                 const logs::Line& line = each.lines[election];
-                leaders << QJsonObject{
-                    {text("node"), text(line.node.view())},
-                    {text("term"),
-                     line.term.isZero() || line.isDisputed ? QJsonValue() : number(line.term.value())},
-                    {text("file"), text(log.files[line.source.file])},
-                    {text("line"), number(line.source.line)}};
+                leaders << QJsonObject{{text("node"), text(line.node.view())},
+                                       {text("term"),
+                                        line.termLed().isZero() || line.isDisputed
+                                            ? QJsonValue()
+                                            : number(line.termLed().value())},
+                                       {text("file"), text(log.files[line.source.file])},
+                                       {text("line"), number(line.source.line)}};
             }
             QJsonObject guessed;
             for (const auto& [node, all] : each.guessedNames) {
@@ -276,7 +277,7 @@ Usage traceImportUsage()
                           "Without -o, it only lists the runs in the log.\n"
                           "A folder stands for the logs in it, and - is standard input. The exit code is 3 "
                           "if too few lines "
-                          "are understood. docs/logs.md describes lines and patterns."),
+                          "are understood. docs/reference/logs.md describes lines and patterns."),
         {{ImportCommand::tr("Options"),
           {{QStringLiteral("out|output|o"), QStringLiteral("FILE"),
             ImportCommand::tr("The recording to write; - is standard output.")},

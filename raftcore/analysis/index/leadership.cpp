@@ -30,8 +30,8 @@ std::optional<Term> Leadership::candidacyIn(const trace::Event& event) const
     if (!vote || vote->pre || vote->candidate != event.node)
         return std::nullopt;
     const auto earlier = m_candidates.find(event.node);
-    return earlier != m_candidates.end() && earlier->second < vote->term ? std::optional(vote->term)
-                                                                         : std::nullopt;
+    return earlier != m_candidates.end() && earlier->second.term < vote->term ? std::optional(vote->term)
+                                                                              : std::nullopt;
 }
 
 Election::Result Election::result() const
@@ -53,6 +53,21 @@ Election::Result Election::result() const
     if (voted.size() >= needed)
         return Result::Split;
     return asked.size() >= needed ? Result::LogBehind : Result::TooFewVotes;
+}
+
+Leadership::Tally Leadership::tally() const
+{
+    Tally all;
+    for (const auto& [term, election] : m_elections) {
+        if (term.isZero()) {
+            all.won += static_cast<std::uint64_t>(std::ranges::count(m_reigns, term, &Reign::term));
+            all.failed += election.candidates - m_termlessWins;
+        } else {
+            ++(election.hasLeader ? all.won : all.failed);
+            all.split += election.isSplit() ? 1U : 0U;
+        }
+    }
+    return all;
 }
 
 void Leadership::noteBallot(const trace::Event& event, bool isCandidacy)
@@ -88,9 +103,9 @@ std::optional<Duration> Leadership::observe(const trace::Event& event, std::size
         m_reigns[claim.mapped()].ended = event.n;
     }
     std::optional<Duration> took;
-    m_candidates.erase(event.node);
+    const auto earlier = m_candidates.extract(event.node);
     if (candidacy) {
-        m_candidates[event.node] = *candidacy;
+        m_candidates[event.node] = {*candidacy, event.t};
         Election& election = m_elections[*candidacy];
         if (election.candidates++ == 0) {
             election.begun = event.t;
@@ -107,8 +122,13 @@ std::optional<Duration> Leadership::observe(const trace::Event& event, std::size
         Election& election = m_elections[role->term];
         if (election.event == 0)
             election.event = event.n;
-        if (!std::exchange(election.hasLeader, true) && election.candidates > 0)
+        const bool isFirstLeader = !std::exchange(election.hasLeader, true);
+        if (earlier && earlier.mapped().term.isZero()) {
+            took = event.t - earlier.mapped().begun;
+            ++m_termlessWins;
+        } else if (isFirstLeader && election.candidates > 0 && !role->term.isZero()) {
             took = event.t - election.begun;
+        }
     }
 
     LeaderSpan span{event.t};

@@ -83,6 +83,11 @@ public:
     std::optional<Duration> observe(const trace::Event& event, std::size_t needed = 0);
 
     const std::map<Term, Election>& elections() const { return m_elections; }
+    struct Tally {
+        std::uint64_t won = 0, failed = 0, split = 0;
+    };
+    // Counts the terms with an election. Where a log names no term, each candidacy counts as one.
+    Tally tally() const;
     const std::vector<Reign>& reigns() const { return m_reigns; }
     const std::map<NodeId, std::size_t>& claimants() const { return m_claimants; } // now; into reigns()
     const LeaderSpans& claims() const { return m_claims; } // the claimant with the highest term
@@ -91,7 +96,12 @@ private:
     void noteBallot(const trace::Event& event, bool isCandidacy);
 
     std::map<Term, Election> m_elections;
-    std::map<NodeId, Term> m_candidates; // now
+    struct Candidacy {
+        Term term;
+        Time begun{};
+    };
+    std::map<NodeId, Candidacy> m_candidates; // now
+    std::uint64_t m_termlessWins = 0;         // of candidacies in term 0, which stands for every unknown term
     std::vector<Reign> m_reigns;
     std::map<NodeId, std::size_t> m_claimants;
     LeaderSpans m_claims;

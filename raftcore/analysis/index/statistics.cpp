@@ -56,11 +56,12 @@ Statistics RunIndex::statistics(Time until) const
     Statistics all = m_counted;
     all.last = std::max(all.last, until);
     const Leadership& leadership = m_timeline.leadership();
-    for (const auto& [term, election] : leadership.elections()) {
+    for (const auto& [term, election] : leadership.elections())
         all.elections.campaigns += election.candidates;
-        ++(election.hasLeader ? all.elections.won : all.elections.failed);
-        all.elections.splitVotes += election.isSplit() ? 1U : 0U;
-    }
+    const Leadership::Tally tally = leadership.tally();
+    all.elections.won = tally.won;
+    all.elections.failed = tally.failed;
+    all.elections.splitVotes = tally.split;
     all.reigns = leadership.reigns();
     for (const Reign& reign : all.reigns) {
         NodeStatistics& node = all.nodes[m_timeline.find(reign.leader).value_or(0)];

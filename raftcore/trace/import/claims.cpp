@@ -219,6 +219,20 @@ void dateVotes(Run& run)
     }
 }
 
+// A program may announce one candidacy in several lines. When it prints the first of them again, it begins the next.
+void markRepeatedCandidacies(Run& run)
+{
+    std::map<NodeId, std::string_view> openings;
+    for (Line& line : run.lines) {
+        if (line.meaning == Meaning::Candidate && line.evidence >= Evidence::Change) {
+            const auto [opening, isFirst] = openings.try_emplace(line.node, line.words);
+            line.isNewCandidacy = line.isNewCandidacy || (!isFirst && opening->second == line.words);
+        } else if (givesRole(line) && line.meaning != Meaning::Candidate) {
+            openings.erase(line.node);
+        }
+    }
+}
+
 // Nodes that vote for or write to each other, directly or not, get the same representative.
 std::map<NodeId, NodeId> acquaintances(const Run& run)
 {
@@ -378,6 +392,8 @@ void settleClaims(Log& log)
         dropImpossibleTerms(run); // more elections have terms now
         dateVotes(run);
         judgeRivals(run, log, contested.isZero() ? nullptr : &*verdict);
+        addUnseenLeaders(run);
+        markRepeatedCandidacies(run);
     }
 }
 

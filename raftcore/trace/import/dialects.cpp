@@ -41,6 +41,7 @@ void giveToOnlyWriter(Lines& lines)
         if (line.node.isEmpty() && !line.isInterpreted) {
             line.meaning = Meaning::None;
             line.term = Term();
+            line.ledUntilHere.reset();
         }
     }
 }
@@ -61,6 +62,77 @@ void markStartsOfEtcd(Lines& lines, const std::function<NodeId(const QString&)>&
         if (before != latest.end() && before->second->meaning == Meaning::Follower)
             before->second->meaning = Meaning::Up;
     }
+}
+
+void readStepDownsOfEtcd(Lines& lines, const std::function<NodeId(const QString&)>& idOf)
+{
+    // "8a0d [term 4] starts to transfer leadership to a878", and the lines of the server around it
+    static const auto handsOver = expression(
+        R"re((?|\b([\da-f]{1,16}) (?:\[term (\d+)\] starts to transfer leadership|sen(?:ds|t) MsgTimeoutNow to|)re"
+        R"re(starts leadership transfer from \1\b)|"leadership transfer starting".*"current-leader-member-id": ?"([\da-f]+)"))re");
+    static const auto losesQuorum = expression(R"(\b([\da-f]{1,16}) stepped down to follower since quorum)");
+    // "raft.node: 8a0d lost leader 8a0d at term 5", where the node names itself
+    static const auto hasLed = expression(R"(\b([\da-f]{1,16}) (?:lost leader|changed leader from) \1\b)");
+    std::map<NodeId, Line*> lateRemarks; // the first of each node
+    std::map<NodeId, Line*>
+        withoutTerm; // Having lost its quorum, a node becomes a follower in the same term.
+    for (Line& line : lines) {
+        if (const auto waiting = withoutTerm.extract(line.node); waiting && line.meaning == Meaning::Follower)
+            waiting.mapped()->ledUntilHere = line.term;
+        if (line.isInterpreted
+            || !(mentions(line, "leader") || mentions(line, "MsgTimeoutNow") || mentions(line, "stepped")))
+            continue;
+        const QString text = searchedPart(line.text);
+        if (const auto found = handsOver.match(text); found.hasMatch()) {
+            line.node = idOf(found.captured(1));
+            line.ledUntilHere = line.term = termFrom(found.captured(2));
+        } else if (const auto lost = losesQuorum.match(text); lost.hasMatch()) {
+            line.node = idOf(lost.captured(1));
+            line.meaning = Meaning::Follower;
+            line.ledUntilHere = Term();
+            withoutTerm[line.node] = &line;
+        } else if (const auto late = hasLed.match(text); late.hasMatch()) {
+            lateRemarks.try_emplace(idOf(late.captured(1)), &line);
+        }
+    }
+    for (const auto& [node, remark] : lateRemarks)
+        dateLateStepDown(lines, *remark, node);
+}
+
+// After "received terminated signal, shutting down", a leader first hands over. It stops when that has ended.
+void postponeStopsOfEtcd(Lines& lines)
+{
+    static const auto ended = expression("finished leader(?:ship)? transfer|failed to transfer leadership");
+    Line* signal = nullptr;
+    bool isHandingOver = false;
+    for (Line& line : lines) {
+        if (line.meaning == Meaning::Down && mentions(line, "signal")) {
+            signal = &line;
+        } else if (signal != nullptr && line.ledUntilHere && line.meaning == Meaning::None) {
+            std::exchange(signal, nullptr)->meaning = Meaning::None;
+            isHandingOver = true;
+        } else if (line.isUnderstood()) {
+            signal = nullptr;
+        } else if (isHandingOver && !line.isInterpreted && searchedPart(line.words).contains(ended)) {
+            line.meaning = Meaning::Down;
+            isHandingOver = false;
+        }
+    }
+}
+
+// These lines name no node, so they count only in a file that one node wrote.
+void readLateStepDownsOfHashicorp(Lines& lines)
+{
+    // Consul and Nomad print the first two, and Vault the third. "lost leadership because received a requestVote"
+    // is not among them, because followers print it too.
+    static const auto hasLed = expression(
+        "cluster leadership lost|successfully transferred leadership|leadership lost, stopping active|"
+        "has newer term, stopping replication|lost leadership during transfer");
+    const auto remark = std::ranges::find_if(lines, [](const Line& line) {
+        return !line.isInterpreted && !line.node.isEmpty() && searchedPart(line.words).contains(hasLed);
+    });
+    if (remark != lines.end())
+        dateLateStepDown(lines, *remark, remark->node);
 }
 
 // hashicorp/raft calls itself "Node at 10.0.0.1:8300 [Follower]".
@@ -137,9 +209,10 @@ bool isEtcd(const Lines& lines)
 {
     // Course labs borrow etcd's sentences, but not its ids or its logger.
     static const auto form = expression(
-        R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: )[\da-f]+) (?:became \S+|elected leader \w+) at term \d)");
+        R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: )[\da-f]+) (?:(?:became \S+|elected leader \w+) at term \d|)"
+        R"(\[term \d+\] starts to transfer leadership))");
     return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
-        return mentions(line, " at term ") && searchedPart(line.text).contains(form);
+        return mentions(line, "term ") && searchedPart(line.text).contains(form);
     });
 }
 
@@ -160,6 +233,9 @@ void readEtcd(Lines& lines, HostNames& names)
         {Meaning::Leader, form(R"((?:elected leader|changed leader from \w+ to) (?<leader>\w+))")},
         {Meaning::None,
          form(R"((?:is starting a new election|(?:lost leader|\w+ MsgPreVote\w* [a-z ]+) (?<peer>\w+)))")},
+        {Meaning::None,
+         expression(
+             R"(\b(?<node>[\da-f]{1,16}) \[term: (?<term>\d+)\] received a \w+ message with higher term)")},
     };
     static const auto message = expression(R"re("msg": ?"((?:[^"\\]|\\.)*)")re");
     static const auto stop = expression("^closed etcd server|received \\w+ signal, shutting down");
@@ -178,7 +254,7 @@ void readEtcd(Lines& lines, HostNames& names)
             line.words = quoted.captured(1).toStdString();
         if (searchedPart(line.words).contains(stop))
             line.meaning = Meaning::Down;
-        if (!mentions(line, " at term "))
+        if (!mentions(line, " at term ") && !mentions(line, " higher term "))
             continue;
         const auto found = matchPhrase(phrases, text, line);
         if (!found.hasMatch())
@@ -196,6 +272,8 @@ void readEtcd(Lines& lines, HostNames& names)
         }
     }
     markStartsOfEtcd(lines, idOf);
+    readStepDownsOfEtcd(lines, idOf);
+    postponeStopsOfEtcd(lines);
     giveToOnlyWriter(lines);
 }
 
@@ -237,13 +315,26 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
         {Meaning::None, expression(R"((?i)entering (?<role>follower|candidate|leader) state)" + term)},
         {Meaning::Leader, expression("(?i)election won" + term)},
         {Meaning::None, expression("(?i)(?<!pre-)(?:vote granted|voting for self)" + term)},
+        {Meaning::Follower,
+         expression("(?i)(?<leads>(?:failed to contact quorum of nodes|new leader elected), stepping down|"
+                    "removed ourself, transitioning to follower)")},
+        {Meaning::Down, expression("(?i)(?<leads>removed ourself, shutting down)")},
+        // The second is Vault's, whose active node is the leader.
+        {Meaning::None,
+         expression("(?<leads>starting leadership transfer|stepping down from active operation)")},
         // Each start prints "initial configuration: index=7 servers=…".
         {Meaning::Up, expression(R"((?i)initial configuration\b.*\bindex"?[=:])")},
     };
     for (Line& line : lines) {
-        const QString text = searchedPart(line.words);
-        if (line.isInterpreted || !matchPhrase(phrases, text, line).hasMatch())
+        if (line.isInterpreted)
             continue;
+        const QString text = searchedPart(line.words);
+        const auto found = matchPhrase(phrases, text, line);
+        if (!found.hasMatch())
+            continue;
+        line.isNewCandidacy = line.meaning == Meaning::Candidate;
+        if (found.hasCaptured(u"leads"))
+            line.ledUntilHere = Term();
         if (const std::string address = ownAddressIn(line); !address.empty())
             line.node = addresses.nodeNamedBy(address);
     }
@@ -253,6 +344,7 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
     if (first != lines.end() && writersOf(lines).empty())
         first->node = nodeOfFile();
     giveToOnlyWriter(lines);
+    readLateStepDownsOfHashicorp(lines);
 }
 
 bool showsPreVotes(const Lines& lines)

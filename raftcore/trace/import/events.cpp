@@ -92,10 +92,15 @@ private:
             m_haveActed.insert(id);
         if (!m_facts.node(id).isUp && (meaning == Meaning::Up || isActive))
             m_facts.start(id, line.isExported ? std::optional(indexIn(line)) : std::nullopt);
+        if (line.leadsFromHere) {
+            m_haveActed.insert(id);
+            m_facts.start(id);
+            takeOffice(line);
+        }
         if (meaning == Meaning::Leader) {
             lead(line);
         } else if (meaning == Meaning::Candidate) {
-            m_facts.role(id, Role::Candidate, campaignTerm(line));
+            campaign(line);
         } else if (meaning == Meaning::Follower || meaning == Meaning::PreCandidate) {
             m_facts.role(id, meaning == Meaning::Follower ? Role::Follower : Role::PreCandidate, line.term);
         } else if ((meaning == Meaning::Vote || meaning == Meaning::Denial) && !line.peer.isEmpty()) {
@@ -111,6 +116,15 @@ private:
                 m_facts.role(id, Role::Candidate, line.term);
             m_facts.term(id, line.term);
         }
+    }
+
+    void campaign(const Line& line)
+    {
+        const Term term = campaignTerm(line);
+        if (term.isZero() && line.isNewCandidacy && m_facts.node(line.node).role == Role::Candidate)
+            add(line.node, RoleChanged{Role::Candidate, Role::Candidate, Term(), why::Unknown{}});
+        else
+            m_facts.role(line.node, Role::Candidate, term);
     }
 
     // A new candidate that names no term, or its old one, usually names the new one a few lines later.
@@ -139,9 +153,14 @@ private:
             m_facts.role(line.node,
                          m_facts.node(line.node).role == Role::Candidate ? Role::Candidate : Role::Follower,
                          Term());
+        takeOffice(line);
+    }
+
+    void takeOffice(const Line& line)
+    {
         if (line.isDisputed)
-            m_facts.term(line.node, line.term);
-        m_facts.role(line.node, Role::Leader, line.isDisputed ? Term() : line.term);
+            m_facts.term(line.node, line.termLed());
+        m_facts.role(line.node, Role::Leader, line.isDisputed ? Term() : line.termLed());
     }
 
     static Index indexIn(const Line& line)

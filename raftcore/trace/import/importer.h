@@ -11,7 +11,7 @@
 namespace raft::trace {
 
 // Other people's runs as traces (mode "import:…"). What their log does not say stays unknown: terms and indexes are 0,
-// and every line that is not understood is a `note` of its node, word for word. docs/logs.md says what is understood.
+// and every line that is not understood is a `note` of its node, word for word. docs/reference/logs.md says what is understood.
 constexpr std::string_view unknownDisk = "unknown"; // of their nodes
 
 struct Imported {

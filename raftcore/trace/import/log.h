@@ -8,7 +8,7 @@
 #include <functional>
 #include <map>
 
-// Reads other programs' logs (docs/logs.md). Each line is interpreted, the lines are split into runs, and the
+// Reads other programs' logs (docs/reference/logs.md). Each line is interpreted, the lines are split into runs, and the
 // claims within a run are checked against each other. Only then does a run become events.
 namespace raft::trace::logs {
 
@@ -58,13 +58,20 @@ struct Line {
     bool isExported = false;    // worded as in our own exports
     bool isHearsay = false;     // written by another node than `node`
     bool isDisputed = false;    // another node leads the same term, but the log proves no violation
+    // It begins an election, even if the node is a candidate already and no term tells the two apart.
+    bool isNewCandidacy = false;
+    // The node steps down or hands over, so it was the leader until this line. The term is 0 if it is unknown.
+    std::optional<Term> ledUntilHere{};
+    // The run shows the node as the leader of this term from here on, although it lacks that election.
+    std::optional<Term> leadsFromHere{};
     std::optional<std::uint64_t> group;
     std::size_t context = 0; // a hash of whatever else in the line might name a cluster
     NodeId otherReading{};   // who might have written the line instead of `node`, if the log leaves that open
     // The words that were taken for `node` and `peer`. They are empty if a known format or a pattern has named them.
     std::string nodeWords{}, peerWords{};
 
-    bool isUnderstood() const { return meaning != Meaning::None || !term.isZero(); }
+    bool isUnderstood() const { return meaning != Meaning::None || !term.isZero() || ledUntilHere; }
+    Term termLed() const { return leadsFromHere.value_or(term); } // for a line of Run::elections
     bool isElection() const { return meaning == Meaning::Leader && evidence >= Evidence::Change; }
     bool claimsToLead() const { return meaning == Meaning::Leader || showsLeader; }
     void forget() // it stays in the run as a note
@@ -72,6 +79,7 @@ struct Line {
         term = mentionedTerm = Term();
         meaning = Meaning::None;
         showsLeader = false;
+        ledUntilHere.reset();
     }
 };
 

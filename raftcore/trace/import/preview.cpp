@@ -11,6 +11,11 @@ namespace {
 std::string eventText(const Line& line)
 {
     const std::string_view node = line.node.view(), peer = line.peer.view();
+    if (line.ledUntilHere && !node.empty()) {
+        return (line.meaning == Meaning::Follower ? files::ErrorText::tr("%1 steps down")
+                                                  : files::ErrorText::tr("%1 hands over its leadership"))
+            .arg(node);
+    }
     switch (line.meaning) {
     case Meaning::Leader:
         return files::ErrorText::tr("%1 becomes leader").arg(node);
@@ -88,8 +93,8 @@ std::string leadersText(const Run& run, std::size_t most)
     for (std::size_t i = 0; i < std::min(most, run.elections.size()); ++i) {
         const Line& line = run.lines[run.elections[i]];
         text.append(i > 0 ? ", " : "").append(line.node.view()).append(" (");
-        text.append(line.term.isZero() ? "" : std::to_string(line.term.value()));
-        text.append(line.term.isZero() || line.isDisputed ? "?)" : ")");
+        text.append(line.termLed().isZero() ? "" : std::to_string(line.termLed().value()));
+        text.append(line.termLed().isZero() || line.isDisputed ? "?)" : ")");
     }
     return text.append(run.elections.size() > most ? ", …" : "");
 }

@@ -67,6 +67,9 @@ void expectServers(const Lines& lines, HostNames& names);
 void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile);
 bool showsPreVotes(const Lines& lines);
 void readPreVotes(Lines& lines);
+// `remark` says that the node has lost its leadership, but may be printed later. Unless the lines before it show
+// that leadership, it ended when the node last became a follower.
+void dateLateStepDown(Lines& lines, Line& remark, const NodeId& node);
 void readExportedLines(Lines& lines);
 // Returns whether most lines name their node as people do, and not like "[Thread-11]" or "RaftNode:212".
 bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress);
@@ -74,6 +77,9 @@ bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress)
 std::vector<Run> splitRuns(std::vector<Lines> files);
 void settleTimes(Run& run, bool keepsOrigin);
 void settleClaims(Log& log);
+// A node that steps down without an election before it has led from its first line. If it has done anything else
+// since then, lines are missing, and it leads only at that moment.
+void addUnseenLeaders(Run& run);
 void warnOfDoubtfulNodes(Run& run);
 // If a pattern has named a node om1, then the S1 that was guessed from "om1@group" in other lines is that node.
 void adoptNamesOfPatterns(Run& run);

@@ -2,6 +2,7 @@
 #include <QtTest>
 
 #include "raftcore/analysis/check/verdict.h"
+#include "raftcore/analysis/index/leadership.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/log.h"
 #include "raftcore/trace/import/patterns.h"
@@ -522,6 +523,118 @@ private Q_SLOTS:
             + etcdLine("10:00:09.000Z", "a1 became follower at term 5");
         QCOMPARE(story(etcd), "a1:leader@5 a1:follower@5");
         QCOMPARE(story(etcd + etcdLine("10:00:09.000Z", "newRaft a1 [peers: [a1], term: 5]")), "a1:leader@5");
+    }
+
+    void aStepDownShowsALeader_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QString>("expected"); // "NODE (TERM) FROM-UNTIL", in seconds
+        const auto raft = [](int second, const char* words) {
+            return QString("2024-03-05T10:00:%1.000Z [INFO]  raft: %2\n")
+                .arg(10 + second)
+                .arg(words)
+                .toUtf8();
+        };
+        const auto follows = [&](int second) {
+            return raft(second, R"(entering follower state: follower="Node at a:1 [Follower]")");
+        };
+        const QByteArray busy = raft(0, "failed to contact: server-id=b");
+        const QByteArray quits = raft(2, "failed to contact quorum of nodes, stepping down");
+        for (const char* words :
+             {"Failed to contact quorum of nodes, stepping down", "new leader elected, stepping down",
+              "removed ourself, transitioning to follower", "starting leadership transfer: id=b",
+              "peer has newer term, stopping replication: peer=b"})
+            QTest::newRow(words) << QByteArray(busy + raft(2, words) + follows(2)) << "a:1 (?) 0-2";
+        for (const char* words : {"cluster leadership lost", "successfully transferred leadership: attempt=0",
+                                  "leadership lost, stopping active operation"})
+            QTest::newRow(words) << QByteArray(busy + follows(2) + raft(3, words)) << "a:1 (?) 0-2";
+        const auto row = [](const char* name, const QByteArray& text, const QString& expected) {
+            QTest::newRow(name) << text << expected;
+        };
+        row("in the first line", quits + follows(2), "a:1 (?) 0-0");
+        row("said twice", busy + quits + follows(2) + raft(3, "cluster leadership lost"), "a:1 (?) 0-2");
+        row("lines are missing", follows(0) + quits + follows(2), "a:1 (?) 2-2");
+        row("the election is known", hashicorpLog("a:1", 0, "4") + quits + follows(2), "a:1 (4) 0-2");
+        row("a transfer that fails", follows(0) + raft(1, "starting leadership transfer") + raft(5, "other"),
+            "a:1 (?) 1-");
+        row("followers print this too",
+            busy + raft(1, "lost leadership because received a requestVote with a newer term") + follows(2),
+            "");
+        row("another server wins meanwhile", busy + quits + follows(2) + '\f' + hashicorpLog("b:1", 1, "7"),
+            "a:1 (?) 0-2, b:1 (7) 1-");
+
+        const auto etcd = [](int second, const char* words) {
+            return etcdLine(qPrintable(QString("10:00:0%1.000Z").arg(second)), words);
+        };
+        const QByteArray slow = etcd(0, "apply request took too long");
+        const QByteArray handsOver = etcd(1, "a1 [term 4] starts to transfer leadership to b2")
+            + etcd(1, "a1 sends MsgTimeoutNow to b2 immediately as b2 already has up-to-date log");
+        const QByteArray deposed =
+            etcd(2, "a1 [term: 4] received a MsgVote message with higher term from b2 [term: 5]")
+            + etcd(2, "a1 became follower at term 5");
+        row("etcd loses its quorum",
+            slow + etcd(2, "a1 stepped down to follower since quorum is not active")
+                + etcd(2, "a1 became follower at term 4") + etcd(2, "raft.node: a1 lost leader a1 at term 4"),
+            "a1 (4) 0-2");
+        row("etcd hands over", slow + handsOver + deposed, "a1 (4) 0-2");
+        row("etcd is deposed", slow + deposed + etcd(3, "raft.node: a1 lost leader a1 at term 5"),
+            "a1 (4) 0-2");
+        row("etcd hears its successor",
+            slow + deposed + etcd(2, "raft.node: a1 changed leader from a1 to b2 at term 5"),
+            "a1 (4) 0-2, b2 (5) 2-");
+        row("an etcd follower", slow + deposed + etcd(3, "raft.node: a1 lost leader c3 at term 5"), "");
+        row("etcd hands over at a signal",
+            etcd(0, "a1 became leader at term 4") + etcd(1, "received terminated signal, shutting down")
+                + handsOver + deposed + etcd(3, "a1 finished leadership transfer from a1 to b2 (took 2s)"),
+            "a1 (4) 0-2");
+        row("the term has another leader",
+            slow + handsOver + deposed + '\f' + etcd(1, "c3 became leader at term 4"),
+            "a1 (?) 0-2, c3 (4) 1-");
+    }
+    void aStepDownShowsALeader()
+    {
+        QFETCH(QByteArray, text);
+        const auto log = logOf(text);
+        QVERIFY2(log && !log->problem, qPrintable(overview(log)));
+        raft::index::Leadership leadership;
+        logs::forEachEvent(log->runs.front(), [&](const Event& event) { leadership.observe(event); });
+        const auto seconds = [](Time time) {
+            return QString::number(qRound(static_cast<double>(time.count()) / 1e6));
+        };
+        QStringList spans, listed;
+        for (const raft::index::Reign& each : leadership.reigns()) {
+            const QString term = each.term.isZero() ? "?" : QString::number(each.term.value());
+            listed << QString("%1 (%2)").arg(each.leader.toString().c_str(), term);
+            spans << listed.last() + ' ' + seconds(each.from) + '-' + (each.to ? seconds(*each.to) : "");
+        }
+        QTEST(spans.join(", "), "expected");
+        QCOMPARE(QString::fromStdString(logs::leadersText(log->runs.front(), 9)).replace("4?", "?"),
+                 listed.join(", "));
+        QVERIFY(!story(text).contains("VIOLATION"));
+    }
+
+    void eachCandidacyCountsWithoutATerm()
+    {
+        const char* hashicorp = "2016/02/01 11:04:%1.000 [INFO] raft: Node at a:1 [%2] entering %2 state\n";
+        // Here, one candidacy has two lines.
+        const char* lab = "11:04:%1.000 S1 becomes %2\n11:04:%1.000 S1 is now %2\n";
+        for (const char* form : {hashicorp, lab}) {
+            const auto line = [form](int second, const char* role) {
+                return QString(form).arg(second).arg(role).toUtf8();
+            };
+            const auto log = logOf(line(10, "Candidate") + line(12, "Candidate") + line(13, "Leader")
+                                   + line(20, "Follower") + line(21, "Candidate") + line(24, "Leader"));
+            raft::index::Leadership leadership;
+            QList<qint64> durations;
+            logs::forEachEvent(log->runs.front(), [&](const Event& event) {
+                if (const auto took = leadership.observe(event))
+                    durations << std::chrono::round<std::chrono::seconds>(*took).count();
+            });
+            QCOMPARE(durations, (QList<qint64>{1, 3}));
+            QCOMPARE(leadership.elections().at(Term()).candidates, 3U);
+            const auto [won, failed, split] = leadership.tally();
+            QCOMPARE(QList({won, failed, split}), (QList<std::uint64_t>{2, 1, 0}));
+        }
     }
 
     void aPreVoteIsNoElection()
