@@ -80,7 +80,7 @@ missing_packages() {
 # The oldest versions that CMakeLists.txt accepts.
 oldest_versions=(cmake=3.25 qt6-base-dev=6.4)
 portable_advice="The portable archive needs no compiler and no root. On x86-64 Linux, unpack a release's
-raftarium-VERSION-linux-x86_64.tar.gz, and start raftarium/bin/raftarium (see docs/building.md)."
+raftarium-VERSION-linux-x86_64.tar.gz, and start raftarium/bin/raftarium (see docs/reference/building.md)."
 # This is yes where the person has to provide the tools and the libraries.
 is_unsupported=no
 
@@ -121,7 +121,7 @@ install_missing() {
             say "On macOS, install Apple's compiler and the libraries first:" "" "    xcode-select --install" \
                 "    brew install ${homebrew_packages[*]}" "" \
                 "Homebrew supports only Apple silicon with macOS 15 or newer. On other Macs it may have to compile Qt," \
-                "which needs all of Xcode. docs/building.md has the other ways to get Raftarium." ""
+                "which needs all of Xcode. docs/reference/building.md has the other ways to get Raftarium." ""
         command -v cmake >/dev/null || exit 1
         return
     fi

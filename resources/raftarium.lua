@@ -1,5 +1,5 @@
 -- SPDX-License-Identifier: MIT
--- Shows the datagrams of Raftarium's nodes (docs/protocol.md) in Wireshark and tshark:
+-- Shows the datagrams of Raftarium's nodes (docs/reference/protocol.md) in Wireshark and tshark:
 --
 --     wireshark -X lua_script:raftarium.lua run.pcapng
 --     tshark    -X lua_script:raftarium.lua -r run.pcapng -Y 'raftarium.type == "request_vote"'

@@ -130,7 +130,7 @@ Usage traceExportUsage()
             QStringLiteral("FILE"),
             ExportTr::tr("Convert a recording to a web page or for another tool."),
             ExportTr::tr("Formats: %1.\nA run that the format cannot express is refused. The file - is standard input. "
-                         "docs/exports.md describes each format.").arg(formatNames().join(QStringLiteral(", "))),
+                         "docs/reference/exports.md describes each format.").arg(formatNames().join(QStringLiteral(", "))),
             {{ExportTr::tr("Options"),
               {{QStringLiteral("format"), QStringLiteral("NAME"), ExportTr::tr("The format."), {}, formatNames()},
                {QStringLiteral("from"), QStringLiteral("TIME"), ExportTr::tr("Omit events before this time, such as 2s.")},

@@ -209,7 +209,7 @@ Usage labUsage()
                        {},
                        Tr::tr("Deliver packets that cross a wipe, instead of dropping them.")},
                       {QStringLiteral("schedule"), QStringLiteral("FILE"),
-                       Tr::tr("Run the timed commands in this file (docs/scenarios.md).")},
+                       Tr::tr("Run the timed commands in this file (docs/reference/scenarios.md).")},
                       {QStringLiteral("save-schedule"), QStringLiteral("FILE"),
                        Tr::tr("Save all commands to this file, so that --schedule can repeat the run.")}});
     return {

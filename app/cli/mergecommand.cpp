@@ -20,7 +20,8 @@ Usage traceMergeUsage()
         QStringLiteral("raftarium-cli trace merge"),
         QStringLiteral("FILE..."),
         Tr::tr("Join the recordings of embedded nodes into one run."),
-        Tr::tr("Events are ordered by time and by the messages between the nodes. See docs/embedding.md for "
+        Tr::tr("Events are ordered by time and by the messages between the nodes. See "
+               "docs/reference/embedding.md for "
                "how a node records."),
         {{Tr::tr("Options"), {output, forceOption()}}},
         {QStringLiteral("raftarium-cli trace merge members/*.raftlog --output all.raftlog"),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What the operator of a cluster does about lost disks (docs/recovery.md). The nodes decide everything else.
+// What the operator of a cluster does about lost disks (docs/reference/recovery.md). The nodes decide everything else.
 #include "raftcore/cluster/lostdisks.h"
 
 #include "raftcore/text/text.h"

@@ -36,7 +36,7 @@ struct VoteRejected {
     NodeId leader; // whom the voter believes to lead; empty = nobody
     bool pre = false;
     std::uint64_t rejoining = 0; // as in EntriesAccepted
-    bool abstains = false;       // with `rejoining`: half of the votes are enough (docs/recovery.md)
+    bool abstains = false;       // with `rejoining`: half of the votes are enough (docs/reference/recovery.md)
     friend bool operator==(const VoteRejected&, const VoteRejected&) = default;
 };
 

@@ -153,9 +153,9 @@ struct RaftOptions : RaftTuning {
     std::size_t (*encodedSize)(const Entry&) = nullptr; // bytes of an entry in a datagram; null: data.size() + 64
     RuleBook rules;
     // Whether this node, while it recovers a lost disk, lets half of the voters elect a leader. Set it only if no
-    // single-server change has ever been requested for an even number of voters (docs/recovery.md).
+    // single-server change has ever been requested for an even number of voters (docs/reference/recovery.md).
     bool mayAbstain = false;
-    // Whether a leader refuses even a harmless membership change while a recovery is about to end (docs/recovery.md).
+    // Whether a leader refuses even a harmless membership change while a recovery is about to end (docs/reference/recovery.md).
     bool finishesRecoveryFirst = true;
     bool legacyRecovery = false; // no recovery quorums: for replaying recordings made without them
     // Acts as release 0.2.0 did, to replay its recordings: a recovering node blocks every membership change, and

@@ -4,7 +4,7 @@
 // Half of the voters share a node with every majority. So when exactly half are intact, as in a two-node
 // cluster that has lost a disk, they still know every term and every committed entry. What remains is to keep
 // the other half from acting too. A recovering node of that half proves this, if the intact half answers
-// *after* the node was known to be recovering. docs/recovery.md has the whole argument.
+// *after* the node was known to be recovering. docs/reference/recovery.md has the whole argument.
 //
 // With fewer intact voters, a committed entry may be gone, and only ForceRecovery continues.
 #include "raftcore/consensus/raft.h"

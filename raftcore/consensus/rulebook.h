@@ -44,7 +44,7 @@ enum class Rule : std::uint8_t {
     Sessions,               // §8, dissertation §6.3: a command that comes again takes effect once
     SnapshotNeedsDisk,      // §7: the log is cut only behind a snapshot that is on the disk
     Pipelining,             // dissertation §10.2.2: a leader advances nextIndex when it sends, without waiting for the reply
-    Shortcuts,              // etcd: four small deviations from Figure 2, which docs/rules.md lists
+    Shortcuts,              // etcd: four small deviations from Figure 2, which docs/reference/rules.md lists
     // Changed lines (changedlines.h). They are not among allRules(), and none is on by default.
     VoteByIndex,            // a vote goes to a log that is at least as long
     VoteByTerm,             // a vote goes to a log whose last term is at least as high
@@ -71,7 +71,7 @@ struct RuleInfo {
     bool onByDefault;
     std::string_view section; // of the paper, or of Ongaro's dissertation
     Harm harm;
-    int lesson;               // the number of the scenario that shows it, as in docs/rules.md
+    int lesson;               // the number of the scenario that shows it, as in docs/reference/rules.md
 };
 
 const std::vector<RuleInfo>& allRules();

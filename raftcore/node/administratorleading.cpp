@@ -271,7 +271,7 @@ void Administrator::start(Time now, Task& task)
     task.stage = Stage::Started;
     if (const auto* transfer = std::get_if<client::TransferLeader>(&task.order))
         return m_replica.transfer(now, transfer->to, m_host);
-    // Always joint: after a single-server change, abstentions would be unsafe (docs/recovery.md).
+    // Always joint: after a single-server change, abstentions would be unsafe (docs/reference/recovery.md).
     m_replica.changeMembers(now, {targetOf(task.order, m_replica.raft().configuration()), true}, m_host);
 }
 

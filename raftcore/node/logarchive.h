@@ -12,7 +12,7 @@
 
 namespace raft {
 
-// The entries that a snapshot keeps (docs/storage.md). They are read in place, so an entry takes little more memory
+// The entries that a snapshot keeps (docs/reference/storage.md). They are read in place, so an entry takes little more memory
 // than its own bytes. Indexes rise, and may have gaps.
 class LogArchive {
 public:

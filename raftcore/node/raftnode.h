@@ -60,7 +60,7 @@ public:
 
     // Any thread. Prefer RaftNode::restore(). This restarts a cluster that stopped because more than half of its nodes lost their
     // files: this node becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
-    // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md). It waits until
+    // it on one node only, the one with the most up-to-date log, while all nodes run (docs/reference/recovery.md). It waits until
     // a majority of the voters is running, and does nothing if they have a leader, a running member has a newer log, or this
     // node was removed. NodeOptions::log says which. Do not call it at every start.
     void forceRecovery();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// How a forwarded batch gets its answer although packets are lost and leaders fail (docs/protocol.md).
+// How a forwarded batch gets its answer although packets are lost and leaders fail (docs/reference/protocol.md).
 //
 // Within a term, the leader recognizes a batch by its number, so a resend is harmless. The follower does not guess when
 // one is due. Its replies to AppendEntries carry a *reminder*, which lists the numbers that it still waits for, and the

@@ -36,7 +36,7 @@ struct Number {
     friend bool operator==(const Number&, const Number&) = default;
 };
 
-// Something that can be true of a cluster, as docs/scenarios.md describes it.
+// Something that can be true of a cluster, as docs/reference/scenarios.md describes it.
 struct Condition {
     enum class Kind : std::uint8_t {
         Node, Event, Leaders, Leaderless, SplitVotes, Committed, Term, Violation, Time, After, Quiet, All, Any, Not, TiedTerms

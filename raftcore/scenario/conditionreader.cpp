@@ -181,7 +181,7 @@ private:
             return fail("event", ErrorText::tr("should be an event kind such as “role”"));
         m_out.event = trace::viewOf(event);
         if (std::vector<std::string> others; !isKind(m_out.event, others))
-            return fail("event", withSuggestion(ErrorText::tr("is not a known event kind; see docs/trace-format.md"), m_out.event, others));
+            return fail("event", withSuggestion(ErrorText::tr("is not a known event kind; see docs/reference/trace-format.md"), m_out.event, others));
         m_out.number = {1, Number::Is::AtLeast};
         if (const Json* node = trace::find(m_object, "node"))
             nodeList("node", *node, m_out.nodes);
@@ -216,7 +216,7 @@ private:
         if (m_out.property == "any")
             m_out.property.clear();
         else if (m_out.property != "harm" && !trace::propertyFromString(m_out.property))
-            return fail("violation", ErrorText::tr("is not a known property; see docs/correctness.md"));
+            return fail("violation", ErrorText::tr("is not a known property; see docs/reference/correctness.md"));
         m_out.number = {1, Number::Is::AtLeast};
         if (trace::find(m_object, "times"))
             number("times", m_out.number);

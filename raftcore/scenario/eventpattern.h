@@ -6,7 +6,7 @@
 namespace raft::scenario {
 
 // The members of an event as they stand in a trace, for the conditions that ask for one; made only when needed. To what
-// became of a packet it adds what docs/trace-format.md leaves to be looked up: `from`, `to` and `msg`.
+// became of a packet it adds what docs/reference/trace-format.md leaves to be looked up: `from`, `to` and `msg`.
 class EventText {
 public:
     // `before`: the state before the event.

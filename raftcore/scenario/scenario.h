@@ -13,7 +13,7 @@
 namespace raft::scenario {
 
 // A small story about a cluster, as data: what is done when what has happened, what is said about it, and what must
-// hold. It is a lesson in the window and a test without one. The format: docs/scenarios.md.
+// hold. It is a lesson in the window and a test without one. The format: docs/reference/scenarios.md.
 
 constexpr std::string_view standard = "standard"; // the variant that every scenario has
 

@@ -8,7 +8,7 @@
 namespace raft::scenario {
 
 // What a scenario says, in another language. Scenarios are written in English; beside "mine.json" may lie
-// "de/mine.json" with its texts in German (docs/scenarios.md). A text is known by its English words: one that was
+// "de/mine.json" with its texts in German (docs/reference/scenarios.md). A text is known by its English words: one that was
 // changed has no translation any more, and stays English until somebody has read it again.
 class Texts {
 public:

@@ -6,7 +6,7 @@
 #include <QString>
 #include <QStringList>
 
-// What is in the file of a node; documented for people in docs/storage.md.
+// What is in the file of a node; documented for people in docs/reference/storage.md.
 namespace raft::storage::schema {
 
 inline constexpr int formatVersion = 3; // SQLite's user_version

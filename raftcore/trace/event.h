@@ -14,7 +14,7 @@
 namespace raft::trace {
 
 // One event of the cluster's life, in the one total order in which the cluster experienced it. The kinds and
-// their fields are described in docs/trace-format.md, which is a public contract.
+// their fields are described in docs/reference/trace-format.md, which is a public contract.
 
 struct Started {
     static constexpr std::string_view kind = "started";
@@ -337,7 +337,7 @@ struct AdminGiven { // a person's command to a node, or to all of them
 struct CommandGiven {
     static constexpr std::string_view kind = "command";
     std::uint64_t after = 0; // so many timers, packets, turns, … had been taken from the cluster's queue before
-    std::string command;     // JSON (docs/scenarios.md); in files an object
+    std::string command;     // JSON (docs/reference/scenarios.md); in files an object
     template <class T = CommandGiven>
     static constexpr auto fields() { return std::tuple{Field{"after", &T::after}, Field{"command", &T::command}}; }
     friend bool operator==(const CommandGiven&, const CommandGiven&) = default;
@@ -412,7 +412,7 @@ enum class Property : std::uint8_t {
 };
 // What the monitor found: a code and the numbers that prove it. In files an object: {"code":…,"name":number, …}.
 struct Finding {
-    std::string code; // "two-leaders", "vote-changed", …: the list is in docs/correctness.md
+    std::string code; // "two-leaders", "vote-changed", …: the list is in docs/reference/correctness.md
     std::vector<std::pair<std::string, std::uint64_t>> numbers; // in the order of writing; names are camelCase
     friend bool operator==(const Finding&, const Finding&) = default;
 };
@@ -469,7 +469,7 @@ std::string_view kindOf(const EventBody& body);
 std::string_view toString(DiskChange change);  // "lost", "torn", …
 std::string_view toString(Outcome outcome);    // "ok", "refused", "unknown"
 std::string_view toString(ClientOp op);        // "append", "range", "read", "register", "close"
-std::string_view toString(Property property);  // "election safety", "one vote", … as in docs/correctness.md
+std::string_view toString(Property property);  // "election safety", "one vote", … as in docs/reference/correctness.md
 std::optional<ClientOp> clientOpFromString(std::string_view text);
 std::optional<DiskChange> diskChangeFromString(std::string_view text);
 std::optional<Property> propertyFromString(std::string_view text);

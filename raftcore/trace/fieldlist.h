@@ -5,7 +5,7 @@
 
 namespace raft::trace {
 
-// The fields of everything that stands in an event, under the names of docs/trace-format.md. The binary codec and
+// The fields of everything that stands in an event, under the names of docs/reference/trace-format.md. The binary codec and
 // the JSON writer and reader are made from these lists. Structs of the trace and reasons bring their own; those
 // of messages and entries are listed here, because their names are the wire's.
 template <class T>

@@ -12,7 +12,7 @@
 
 namespace raft::trace {
 
-// Files: `.raftlog` (NDJSON) and `.raftlog.gz` (the same, gzipped), as docs/trace-format.md says.
+// Files: `.raftlog` (NDJSON) and `.raftlog.gz` (the same, gzipped), as docs/reference/trace-format.md says.
 
 // The first line of a saved run begins with this, followed by the version of that format.
 inline constexpr std::string_view savedRunMark = R"({"raftlog":1,"savedRun":)";

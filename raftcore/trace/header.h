@@ -39,12 +39,12 @@ struct Header : RaftTuning {
     Duration delay{}, jitter{};  // of the network, when nothing is wrong
     Duration diskLatency{};      // modelled, on top of the real one
     std::vector<std::string> rulesOff; // and the changed lines
-    std::string schedule; // JSON: a list of the commands that were planned (docs/scenarios.md); empty = none
+    std::string schedule; // JSON: a list of the commands that were planned (docs/reference/scenarios.md); empty = none
     Duration firstElectionAfter{}; // pins the first election timeout of one founder (by the seed); 0 = not
     Duration requestTimeout{};     // 0 = ten election timeouts, and a second at least
     std::uint64_t maxAppendBytes = 0; // of encoded entries in one AppendEntries; 0 = what a datagram holds
     std::optional<Origin> origin;
-    // The first event at which lost disks follow docs/recovery.md. 0 = never: the file predates that protocol.
+    // The first event at which lost disks follow docs/reference/recovery.md. 0 = never: the file predates that protocol.
     std::uint64_t recoveryFrom = 1;
     // The first event at which nodes no longer act as in release 0.2.0 (RaftOptions::legacyBehavior). 0 = never.
     std::uint64_t revisedFrom = 1;

@@ -13,7 +13,7 @@
 #include <variant>
 #include <vector>
 
-// Messages to datagrams and back. docs/protocol.md specifies every byte.
+// Messages to datagrams and back. docs/reference/protocol.md specifies every byte.
 namespace raft::wire {
 
 struct Parsed;

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Measures a log of 100,000 entries of 100 bytes and one of a million by turns, in three processes.
 
-usage: log.py BUILD_DIRECTORY [plain] [no-snapshots]
+usage: log.py BUILD_DIRECTORY [plain] [no-snapshots] [large-batches]
 """
 import re
 import statistics
@@ -15,11 +15,17 @@ from logprocesses import Processes  # noqa: E402
 FOUNDERS = ["S1", "S2", "S3"]
 SIZES = (100_000, 1_000_000)
 ROUNDS = 3
+ENTRY_BYTES = 100
 
 
 def peak_megabytes(nodes):
     statuses = (Path(f"/proc/{process.pid}/status").read_text() for process in nodes.running.values())
     return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) * 1.024e-3
+
+
+def bytes_written(process):
+    """To files. Datagrams do not count."""
+    return int(re.search(r"wchar: (\d+)", Path(f"/proc/{process.pid}/io").read_text())[1])
 
 
 def measure(entries):
@@ -49,6 +55,8 @@ def measure(entries):
             step()
             figures[f"{step.__name__} (s)"] = time.monotonic() - began
             peak = max(peak, peak_megabytes(nodes))
+            if step is append:
+                figures["written / log"] = bytes_written(nodes.running["S3"]) / (entries * ENTRY_BYTES)
         return {**figures, "largest node (MB)": peak}
 
 

@@ -37,8 +37,13 @@ class Checks(unittest.TestCase):
         (self.folder / "docs/images/unused.png").touch()
         (self.folder / "docs/a.md").write_text(
             "# It's `A`\n## Two\n## Two\n[](#its-a) [](a.md#two-1) [](#two-2) [](b.md)", encoding="utf-8")
+        (self.folder / "docs/reference").mkdir()
+        (self.folder / "docs/reference/c.md").write_text("[](../a.md#two) [](a.md)", encoding="utf-8")
+        (self.folder / "app").mkdir()
+        (self.folder / "app/main.cpp").write_text("// See docs/a.md and docs/c.md.", encoding="utf-8")
         self.assertEqual(list(links.problems_of(self.folder)), [
             "docs/a.md: the link to #two-2 is broken", "docs/a.md: the link to b.md is broken",
+            "docs/reference/c.md: the link to a.md is broken", "app/main.cpp names docs/c.md, which does not exist",
             "no page shows docs/images/unused.png"])
 
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Checks that every link between our pages leads to a file and a heading, and that every picture is used and small."""
+"""Checks that every link between our pages leads to a file and a heading, that every page that the code names
+exists, and that every picture is used and small."""
 
 import re
 import sys
@@ -8,6 +9,8 @@ from urllib.parse import unquote
 
 CODE = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r'\]\(([^)\s]+)\)|\b(?:src|srcset)="([^"]+)"')
+NAMED_PAGE = re.compile(rb"\bdocs/[a-z/-]+\.md\b")
+CODE_FOLDERS = (".ci", "app", "raftcore", "resources", "translations", "ui")
 # A screenshot of the whole window has about 100,000 bytes with a palette. The only GIF is the README's animation.
 MAX_BYTES = {".png": 150_000, ".gif": 1_500_000}
 
@@ -27,7 +30,7 @@ def problems_of(root):
     for picture in sorted(unused):
         if picture.stat().st_size > (limit := MAX_BYTES.get(picture.suffix, MAX_BYTES[".png"])):
             yield f"{picture.relative_to(root)} has more than {limit} bytes"
-    for pattern in ("*.md", "docs/*.md", ".github/**/*.md", "tests/*.md"):
+    for pattern in ("*.md", "docs/**/*.md", ".github/**/*.md", "tests/*.md"):
         for page in sorted(root.glob(pattern)):
             prose = re.sub(r"`[^`\n]*`", "", CODE.sub("", page.read_text(encoding="utf-8")))
             for link in map("".join, LINK.findall(prose)):
@@ -38,6 +41,11 @@ def problems_of(root):
                 unused.discard(target)
                 if not target.exists() or (anchor and anchor not in anchors_of(target)):
                     yield f"{page.relative_to(root)}: the link to {link} is broken"
+    for folder in CODE_FOLDERS:
+        for source in sorted(file for file in (root / folder).rglob("*") if file.is_file()):
+            for name in sorted({name.decode() for name in NAMED_PAGE.findall(source.read_bytes())}):
+                if not (root / name).exists():
+                    yield f"{source.relative_to(root)} names {name}, which does not exist"
     for picture in sorted(unused):
         yield f"no page shows {picture.relative_to(root)}"
 

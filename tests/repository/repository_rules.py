@@ -200,7 +200,7 @@ class Checker:
         for number, line in enumerate(lines, 1):
             if FORBIDDEN_WORDS.search(line):
                 self.offend(path, number, "names a place outside of the repository")
-            if top == "docs" and "](../" in line:
+            if top == "docs" and "](" + "../" * (len(path.parts) - 1) in line:
                 self.offend(path, number, "links out of docs, which is installed without the rest")
         is_code = path.suffix in (".h", ".cpp")
         is_cmake = path.name == "CMakeLists.txt"

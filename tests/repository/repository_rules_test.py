@@ -194,6 +194,7 @@ class RepositoryRulesTest(unittest.TestCase):
 
     def test_the_docs_link_only_to_what_is_installed_with_them(self):
         self.assert_reported("docs/x.md", "[a](other.md)\n[b](../LICENSE)\n", 2, "links out of docs")
+        self.assert_reported("docs/reference/x.md", "[a](../manual.md)\n[b](../../LICENSE)\n", 2, "links out of docs")
 
     def test_a_new_folder_needs_a_rule(self):
         self.assert_reported("raftcore/novelty/x.h", SPDX, 1, "has no rule yet")

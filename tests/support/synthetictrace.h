@@ -9,7 +9,7 @@
 namespace raft::test {
 
 // Traces without a cluster, for tests of what reads traces and for developing views. They come from a small model
-// of a cluster (syntheticcluster.h) that keeps Raft's rules, so every promise of docs/trace-format.md holds in them.
+// of a cluster (syntheticcluster.h) that keeps Raft's rules, so every promise of docs/reference/trace-format.md holds in them.
 // The same arguments give the same trace.
 
 // Five nodes, about two seconds of cluster time: an election, some entries, the leader killed, the next election,

@@ -10,7 +10,7 @@ raftarium_library(ui_manual COLD
 # The docs are compiled in, because a system may drop or compress the installed ones. The pictures are a resource of
 # their own, so that a changed page does not compile them again.
 set(docs ${PROJECT_SOURCE_DIR}/docs)
-file(GLOB pages CONFIGURE_DEPENDS ${docs}/*.md)
+file(GLOB pages CONFIGURE_DEPENDS ${docs}/*.md ${docs}/reference/*.md) # not the pages for contributors
 file(GLOB pictures CONFIGURE_DEPENDS ${docs}/images/*.png) # Every Qt reads PNG without a plugin.
 qt_add_resources(ui_manual manual_pages PREFIX /manual BASE ${docs} FILES ${pages})
 qt_add_resources(ui_manual manual_pictures PREFIX /manual BASE ${docs} FILES ${pictures})

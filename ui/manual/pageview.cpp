@@ -51,7 +51,7 @@ bool PageView::follow(const QUrl& link)
 {
     if (!link.isRelative())
         return (link.scheme() == u"https" || link.scheme() == u"http") && QDesktopServices::openUrl(link);
-    const QString page = link.path().isEmpty() ? m_page : QDir::cleanPath(link.path());
+    const QString page = QDir::cleanPath(QUrl(u'/' + m_page).resolved(link).path()).mid(1);
     QTextDocument* text = page == m_page ? document() : read(page);
     if (!text)
         return false;
@@ -89,7 +89,7 @@ void PageView::forward()
 
 void PageView::home()
 {
-    follow(QUrl(u"README.md"_s));
+    follow(QUrl(u"/README.md"_s));
 }
 
 void PageView::travel(QList<Place>& from, QList<Place>& to)
@@ -113,11 +113,12 @@ qsizetype PageView::currentHeading() const
 QTextDocument* PageView::read(const QString& page)
 {
     QFile file(m_folder.filePath(page));
-    if (!page.endsWith(u".md") || page.contains(u'/') || !file.open(QIODevice::ReadOnly | QIODevice::Text))
+    if (!page.endsWith(u".md") || page.startsWith(u"../") || QDir::isAbsolutePath(page)
+        || !file.open(QIODevice::ReadOnly | QIODevice::Text))
         return nullptr;
     auto* text = new QTextDocument(this);
     setPage(*text, QString::fromUtf8(file.readAll()), m_themes.theme());
-    new Pictures(*text, m_folder, m_themes.theme());
+    new Pictures(*text, QFileInfo(file).dir(), m_themes.theme());
     return text;
 }
 

@@ -20,7 +20,8 @@ class PageView : public QTextBrowser {
 public:
     PageView(const QDir& folder, ThemeManager& themes, QWidget* parent);
 
-    // Goes to "page.md", "page.md#heading" or "#heading", or gives a web address to the desktop.
+    // Goes to "page.md", "page.md#heading" or "#heading", or gives a web address to the desktop. A path is
+    // relative to the present page, or with a leading "/" to the folder.
     // If that fails, it stays where it is and returns false.
     bool follow(const QUrl& link);
     void backward() override;

@@ -46,7 +46,7 @@ Pictures::Pictures(QTextDocument& document, const QDir& folder, const Theme& the
 
 QString Pictures::pathOf(const QTextFormat& format) const
 {
-    return m_folder.filePath(format.toImageFormat().name());
+    return QDir::cleanPath(m_folder.filePath(format.toImageFormat().name()));
 }
 
 QSizeF Pictures::intrinsicSize(QTextDocument* document, int position, const QTextFormat& format)

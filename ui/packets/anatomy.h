@@ -10,7 +10,7 @@
 
 namespace ui::packets {
 
-// What a packet consists of: the datagram that the wire carries (docs/protocol.md), and its fields by name.
+// What a packet consists of: the datagram that the wire carries (docs/reference/protocol.md), and its fields by name.
 struct Field {
     QString name;  // "term", "entries[0].data"; of the envelope as it stands there: "src"
     QString value;

@@ -23,10 +23,11 @@ app::OptionGroup verbGroup(raft::cluster::Verb::Group group, const QString& titl
 
 Topic rulesTopic()
 {
-    Topic topic{QStringLiteral("rules"),
-                Tr::tr("Turn a rule off from the start with --rule-off NAME, or switch it later with --rule "
-                       "NAME=off@2s. Letter case does not matter. See docs/rules.md for what goes wrong "
-                       "without each rule.")};
+    Topic topic{
+        QStringLiteral("rules"),
+        Tr::tr("Turn a rule off from the start with --rule-off NAME, or switch it later with --rule "
+               "NAME=off@2s. Letter case does not matter. See docs/reference/rules.md for what goes wrong "
+               "without each rule.")};
     for (const raft::RuleInfo& info : raft::allRules()) {
         const QString form =
             info.onByDefault ? QStringLiteral("%1 (%2). %3") : Tr::tr("%1 (%2). %3 Off by default.");
@@ -98,7 +99,8 @@ std::vector<Topic> helpTopics()
          Tr::tr(
              "Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the "
              "rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. "
-             "A node is a name or a selector; see “help values”. docs/faults.md has the exact effects.")
+             "A node is a name or a selector; see “help values”. docs/reference/faults.md has the exact "
+             "effects.")
              + u'\n' + timed,
          {verbGroup(Processes, Tr::tr("Processes")), verbGroup(Connectivity, Tr::tr("Connectivity")),
           verbGroup(Links, Tr::tr("Link quality (all links, unless from= or to= is set)")),

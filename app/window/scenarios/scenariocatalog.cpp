@@ -273,7 +273,7 @@ QString wordsOf(const Expectation& expectation, const Texts& texts, const std::m
     return expectation.say.empty() ? wordsOfCondition(expectation.that, names) : words(texts, expectation.say);
 }
 
-// By its number in the list of lessons (docs/rules.md names the lesson of each rule).
+// By its number in the list of lessons (docs/reference/rules.md names the lesson of each rule).
 told::Group groupOf(std::uint64_t lesson)
 {
     using enum told::Group;

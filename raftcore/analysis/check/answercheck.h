@@ -5,7 +5,7 @@
 
 namespace raft::check {
 
-// Every append gets its answer (docs/embedding.md). An unknown outcome is a violation if the node has applied the batch
+// Every append gets its answer (docs/reference/embedding.md). An unknown outcome is a violation if the node has applied the batch
 // itself, or if it has long been in touch with a leader and has done nothing about the batch. A node that keeps trying
 // in vain is no violation, because a fault may drop every try.
 class AnswerCheck {

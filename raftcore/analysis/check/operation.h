@@ -10,7 +10,7 @@
 namespace raft::check {
 
 // What a client did with one key of the map of names to texts: as it saw it, with nothing of what the nodes did.
-// The words of commands and answers are those of docs/clients.md, read here anew and not by the machine's own code.
+// The words of commands and answers are those of docs/reference/protocol.md, read here anew and not by the machine's own code.
 struct Operation {
     enum class Kind : std::uint8_t { Get, Set, Delete, CompareAndSet };
     static constexpr std::uint32_t none = 0xFFFFFFFFU;

@@ -10,7 +10,7 @@
 namespace raft::check {
 
 // Judges a run by its trace alone: it rebuilds each node's log, vote and disk from the events, and knows no code of
-// the machine that it judges. docs/correctness.md says what it checks, how, and at what cost.
+// the machine that it judges. docs/reference/correctness.md says what it checks, how, and at what cost.
 //
 // How far the clients' history is proved.
 struct LinearizabilitySummary {

@@ -9,7 +9,7 @@
 
 namespace raft {
 
-// Packets as Wireshark and tshark open them: pcapng, with the datagrams of docs/protocol.md in UDP in IPv4. What is
+// Packets as Wireshark and tshark open them: pcapng, with the datagrams of docs/reference/protocol.md in UDP in IPv4. What is
 // recorded are messages; addresses, ports and checksums are made for them. Each packet is written when it leaves, and
 // again, on another interface, when it arrives; a lost one has its cause in a comment.
 class PcapngExporter : public trace::Exporter {

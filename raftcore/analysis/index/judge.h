@@ -55,7 +55,7 @@ struct Ruling {
     enum Verdict : std::uint8_t {
         Yes,
         ByChance, // only if enough messages arrive, and votes in time
-        NotJudged, // It depends on voters that have lost their disks (docs/recovery.md), or have other commits.
+        NotJudged, // It depends on voters that have lost their disks (docs/reference/recovery.md), or have other commits.
         No
     };
     Verdict verdict = No;

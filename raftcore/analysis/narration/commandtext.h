@@ -9,7 +9,7 @@
 namespace ui {
 
 // What a command asks of the cluster, behind "you": "kill the leader", "append “set x 5” at S2". It is given as a trace holds
-// it (docs/scenarios.md). Nothing for one that is not known here, or that only says how fast the cluster is watched.
+// it (docs/reference/scenarios.md). Nothing for one that is not known here, or that only says how fast the cluster is watched.
 // Packets and faults go by numbers; with the run in which it was given, before event n, they are told as what they are.
 Text deedOf(std::string_view command, const raft::trace::TraceStore* run = nullptr, std::uint64_t n = 0);
 Text deedAt(raft::Time at, std::string_view command, const raft::trace::TraceStore* run = nullptr); // "At 0.490 s you kill the leader."

@@ -10,7 +10,7 @@
 #include <set>
 
 // Questions about given logs: can they occur, who can win, and what becomes of an entry? The answers hold for
-// Figure 2 with fixed members. docs/guide-position.md shows them, and docs/correctness.md has the arguments.
+// Figure 2 with fixed members. docs/guide-position.md shows them, and docs/contributing/verification.md has the arguments.
 namespace raft::position {
 
 inline constexpr std::size_t maxNodes = 9, maxEntries = 20;

@@ -115,7 +115,7 @@ struct Finding {
 // Advice that the Lab has tried.
 struct Action {
     Text words;                        // "Restart S1"
-    std::vector<std::string> commands; // as JSON (docs/scenarios.md)
+    std::vector<std::string> commands; // as JSON (docs/reference/scenarios.md)
     friend bool operator==(const Action&, const Action&) = default;
 };
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <variant>
 
-// The diagnosis of another program's run. docs/architecture.md says how to add a cause.
+// The diagnosis of another program's run. docs/contributing/architecture.md says how to add a cause.
 namespace ui::why::observed {
 
 using raft::Duration;

@@ -111,7 +111,7 @@ struct ChangeMembers {                  // dissertation §4
     bool joint = true;                  // false: as a single-server change
 };
 struct AbortChange {};
-// Accepts the loss of too many disks (docs/recovery.md). Committed entries that this node's log lacks are lost.
+// Accepts the loss of too many disks (docs/reference/recovery.md). Committed entries that this node's log lacks are lost.
 struct ForceRecovery { NodeId node; };  // empty = the running node with the most up-to-date log
 struct Transfer { NodeId to; };         // §3.10; empty = the voter that holds most of the log
 struct AbortTransfer {};
@@ -136,7 +136,7 @@ struct SetRule {
 struct ElectionsByHand { bool on = true; };
 struct Note { std::string text; };
 
-// A move of Break it (docs/break-it.md): one thing happens at one node, and packets to all but `reaches` are lost.
+// A move of Break it (docs/reference/break-it.md): one thing happens at one node, and packets to all but `reaches` are lost.
 // It is refused until the packets of the previous move have ended.
 struct Move {
     enum class Kind : std::uint8_t { Election, Write, Heartbeat, Restart, StallDisk, LateMessage, Read };

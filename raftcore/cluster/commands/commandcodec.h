@@ -12,7 +12,7 @@
 
 namespace raft::cluster {
 
-// Commands and schedules as JSON, as docs/scenarios.md describes them: {"at":"3s","do":"kill","node":"S1"}.
+// Commands and schedules as JSON, as docs/reference/scenarios.md describes them: {"at":"3s","do":"kill","node":"S1"}.
 
 std::string_view wordOf(const Command& command); // "kill-leader", …
 std::string toJson(const Command& command);      // {"do":"kill-leader"}

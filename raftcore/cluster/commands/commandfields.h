@@ -4,7 +4,7 @@
 #include "raftcore/cluster/commands/command.h"
 #include "raftcore/trace/jsonwords.h"
 
-// The fields of commands and faults, under their names in files (docs/scenarios.md). They are listed at run time, so
+// The fields of commands and faults, under their names in files (docs/reference/scenarios.md). They are listed at run time, so
 // code that handles any command is compiled once for each type of field, and not once for each command.
 namespace raft::cluster {
 

@@ -122,7 +122,7 @@ Verb::Table Verb::commands()
         {.name = "force-recovery", .group = Administration,
          .texts = {RAFT_TR_NOOP("Force recovery"), nullptr,
                    RAFT_TR_NOOP("Elects a leader after too many disks were lost. Committed entries may be lost.")},
-         .manual = "The default is the node with the most up-to-date log. Read docs/recovery.md first.",
+         .manual = "The default is the node with the most up-to-date log. Read docs/reference/recovery.md first.",
          .option = {"force-recovery", "S3@1s"},
          .parameters = {anyNode},
          .synonyms = "force new cluster, accept loss, accept data loss, disaster|unsafe recovery, recover "

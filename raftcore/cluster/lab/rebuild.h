@@ -21,7 +21,7 @@ struct Rebuilt {
 //
 // n: 1 … the trace's size; the Lab's trace can be a little longer, by what else that input did. Any thread: the trace may
 // grow meanwhile; it takes about as long as folding the trace a few times, `progress` (0 … 1) may say no, and then the
-// verdict is Cancelled. Else, without a Lab, `report.reason` says for a person why not: docs/lab.md lists what no
+// verdict is Cancelled. Else, without a Lab, `report.reason` says for a person why not: docs/reference/lab.md lists what no
 // recording tells. The Lab stands at the instant of its last event; LabCluster::adopt() lets it go on and be watched, and
 // forks of it (forkLab, LabCluster::fork) are rebuilt from its own trace.
 Rebuilt rebuildLab(const trace::TraceStore& recording, std::uint64_t n,

@@ -7,7 +7,7 @@
 
 namespace raft::cluster {
 
-// What belongs to a cluster rather than to one run of it, and so stands in its directory (docs/storage.md): timers, limits,
+// What belongs to a cluster rather than to one run of it, and so stands in its directory (docs/reference/storage.md): timers, limits,
 // rules that are not as usual, and who stood in the first configuration.
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders);
 void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& settings); // the founders stay

@@ -6,7 +6,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/store.h"
 
-// An exam stages scenarios on another program's nodes. docs/exam.md describes it.
+// An exam stages scenarios on another program's nodes. docs/reference/exam.md describes it.
 namespace raft::exam {
 
 struct Item {

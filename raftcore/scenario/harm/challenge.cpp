@@ -90,7 +90,8 @@ Result<Ok> checkChallenge(const scenario::Scenario& challenge)
     if (!options.electionsByHand || options.heartbeatInterval <= exercise.within
         || options.delay != needed.delay || options.jitter != needed.jitter
         || options.diskLatency != needed.diskLatency || options.maxAppendBytes != 0)
-        return Error{HarmTr::tr("a challenge needs the timers and delays that docs/break-it.md lists")};
+        return Error{
+            HarmTr::tr("a challenge needs the timers and delays that docs/reference/break-it.md lists")};
     return Ok{};
 }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t fewestChosenNodes = 3;
 constexpr std::size_t maxChosenNodes = 5;
 
-// The limits are amounts of work and not times, so that every machine gives the same verdict. docs/break-it.md has
+// The limits are amounts of work and not times, so that every machine gives the same verdict. docs/reference/break-it.md has
 // what they cost.
 constexpr std::uint64_t maxWork = 4'500'000;
 constexpr std::uint64_t maxWorkWithArgument = 1'500'000; // The search then only backs up what we know.

@@ -9,7 +9,7 @@
 #include <deque>
 #include <unordered_map>
 
-// Break it: the search for the shortest run in which a changed Raft does harm. docs/break-it.md describes the moves.
+// Break it: the search for the shortest run in which a changed Raft does harm. docs/reference/break-it.md describes the moves.
 namespace raft::harm {
 
 using Move = cluster::command::Move;

@@ -8,7 +8,7 @@
 
 #include <set>
 
-// Repeats the incident behind an outage with other random numbers (docs/lab.md).
+// Repeats the incident behind an outage with other random numbers (docs/reference/lab.md).
 //
 // A repetition is a short, fresh run. A fork would not do: its followers keep the timeouts that they have drawn, so the
 // same node would always win, and its cost would grow with the age of the run.

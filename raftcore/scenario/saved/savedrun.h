@@ -8,7 +8,7 @@
 #include <QString>
 
 // A saved run (.raftrun) has every branch of a run, and what the window showed. It begins with an ordinary recording of
-// the branch shown, so whatever reads recordings reads that branch. docs/trace-format.md describes the rest.
+// the branch shown, so whatever reads recordings reads that branch. docs/reference/trace-format.md describes the rest.
 namespace raft::scenario {
 
 struct SavedBookmark {

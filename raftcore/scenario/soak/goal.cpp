@@ -67,7 +67,7 @@ Result<Goal> parseGoal(const std::string& text)
     if (view.starts_with("violates ")) {
         if (const auto property = trace::propertyFromString(view.substr(9)))
             return goal(text, R"({"violation": ")" + std::string(toString(*property)) + R"("})", property == trace::Property::Liveness);
-        return Error{"there is no property “" + text.substr(9) + "”: docs/correctness.md lists them"};
+        return Error{"there is no property “" + text.substr(9) + "”: docs/reference/correctness.md lists them"};
     }
     if (view.starts_with("no leader for ")) {
         if (const auto length = trace::durationFromText(view.substr(14)); length && *length > Duration::zero())

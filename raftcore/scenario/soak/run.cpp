@@ -174,7 +174,7 @@ private:
         return best.role() == Role::Leader && best.commitIndex() == best.log().lastIndex()
             && std::all_of(members.begin(), members.end(), [this](const NodeId& id) { return m_lab.core().hasIntactDisk(id); });
     }
-    // The promise of docs/recovery.md: the best log is on an intact voter, and enough other voters are intact.
+    // The promise of docs/reference/recovery.md: the best log is on an intact voter, and enough other voters are intact.
     bool canRecover() const
     {
         const cluster::ClusterCore& core = m_lab.core();

@@ -65,7 +65,7 @@ std::vector<std::string> electionRanges()
 // A broadcast takes about 15 ms there, the way to the others and back and a disk write. How much of it passes before
 // the others know of a candidacy, the paper does not say, and it decides how often votes split: on a gigabit Ethernet
 // hardly more than the candidate's own write can. `ownWrite` is fitted to one of the figures that the paper states;
-// docs/lab.md compares the others.
+// docs/reference/lab.md compares the others.
 std::optional<double> electionDowntime(std::uint64_t seed, const std::string& range, std::uint64_t trial)
 {
     constexpr Duration oneWay{250}, spread{100}, ownWrite{2'500}, broadcast{15'000};

@@ -10,7 +10,7 @@
 namespace raft::trace {
 
 // What clients asked and were told, one operation of the key-value machine a line, for porcupine and other checkers of
-// linearizability. docs/exports.md says how batches, retries and reads are taken.
+// linearizability. docs/reference/exports.md says how batches, retries and reads are taken.
 class ClientHistoryExporter : public Exporter {
 public:
     Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) override;

@@ -11,7 +11,7 @@
 
 namespace raft::trace {
 
-// A run as lines for etcd-io/raft's specification in TLA+, which checks them with Traceetcdraft.tla. docs/exports.md
+// A run as lines for etcd-io/raft's specification in TLA+, which checks them with Traceetcdraft.tla. docs/reference/exports.md
 // has the table. Runs that the specification has no steps for are refused, with the reason.
 class EtcdTlaExporter : public Exporter {
 public:

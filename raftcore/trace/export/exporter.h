@@ -17,7 +17,7 @@ namespace raft::trace {
 
 class TraceStore;
 
-// Recordings in the formats of other people's tools: docs/exports.md says what each holds. An exporter is fed one event
+// Recordings in the formats of other people's tools: docs/reference/exports.md says what each holds. An exporter is fed one event
 // after the other and writes as it goes, so what it needs of memory follows what is in flight, not how long the run is.
 
 // Which part of a run is written. Exporters that need to know what came before are fed it all the same.

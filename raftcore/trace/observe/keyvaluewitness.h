@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-// The values of Witnessed::what in a key-value lab. docs/trace-format.md says which members each one has.
+// The values of Witnessed::what in a key-value lab. docs/reference/trace-format.md says which members each one has.
 namespace raft::trace::witness {
 
 // A clerk's call begins, and ends.

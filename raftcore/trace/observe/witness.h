@@ -3,7 +3,7 @@
 
 #include "raftcore/trace/event.h"
 
-// The values of Witnessed::what. docs/trace-format.md says which members each one has.
+// The values of Witnessed::what. docs/reference/trace-format.md says which members each one has.
 namespace raft::trace::witness {
 
 // What a node and its tester say to each other.

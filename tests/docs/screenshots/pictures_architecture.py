@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The two diagrams of docs/architecture.md, drawn by Graphviz."""
+"""The two diagrams of docs/contributing/architecture.md, drawn by Graphviz."""
 
 STYLE = """
     graph [fontname=Inter, fontsize=12, dpi=192, pad=0.2, nodesep=0.45, ranksep=0.4, newrank=true, compound=true,

@@ -14,7 +14,7 @@ class TestExhaustive : public QObject {
 private Q_SLOTS:
     void noOrderBreaksSafety_data()
     {
-        // Voters, wipes, changes, elections, heartbeats, writes, late packets; docs/recovery.md lists them too.
+        // Voters, wipes, changes, elections, heartbeats, writes, late packets
         const std::vector<SearchBounds> quick{{2, 1, 1, 1, 3, 0, 1}, {2, 2, 0, 2, 3, 0, 1},
                                               {3, 1, 1, 1, 0, 1, 1}, {3, 1, 0, 2, 3, 0, 1},
                                               {3, 1, 0, 1, 3, 0, 2}, {4, 1, 1, 1, 3, 0, 0}};

@@ -38,7 +38,7 @@ bool readmits(Machine& machine)
 
 } // namespace
 
-// Steps 5 and 6 of docs/recovery.md.
+// Steps 5 and 6 of docs/reference/recovery.md.
 class TestRecoveryQuorum : public QObject {
     Q_OBJECT
 

@@ -6,7 +6,7 @@ raftarium_test(sessions_test SOURCES sessions_test.cpp LINK raftcore_node)
 raftarium_test(raftnode_test SOURCES raftnode_test.cpp LINK raftcore_node NEEDS embedding_example node_process)
 test_helper(embedding_example SOURCES embedding_example.cpp LINK raftcore_node)
 test_helper(node_process SOURCES node_process.cpp LINK raftcore_node)
-raftarium_test(embedded_test SOURCES embedded_test.cpp LINK raftcore_node raftcore_check NEEDS counter first lab)
+raftarium_test(embedded_test SOURCES embedded_test.cpp LINK raftcore_node raftcore_check NEEDS counter first hello lab)
 set_tests_properties(embedded_test PROPERTIES RESOURCE_LOCK installing) # Those tests run "first" too, which has fixed ports.
 raftarium_test(embedded_disks_test SOURCES embedded_disks_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 raftarium_test(embedded_load_test SOURCES embedded_load_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
@@ -17,7 +17,7 @@ raftarium_test(restore_test SOURCES restore_test.cpp LINK raftcore_node raftcore
 add_subdirectory(simulation)
 
 add_subdirectory(${PROJECT_SOURCE_DIR}/resources/examples/embedding examples)
-foreach(example counter first kvserver lab)
+foreach(example counter first hello kvserver lab)
   target_link_libraries(${example} PRIVATE raftarium_warnings)
   target_compile_options(${example} PRIVATE ${RAFTARIUM_TEST_OPTIONS})
 endforeach()

@@ -59,9 +59,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QByteArray>("output");
-        QTest::newRow("first") << "guide-embed.md" << QByteArray("450 cents to the bakery\n");
-        QTest::newRow("counter") << "embedding.md" << QByteArray("2\n42\n42\n");
-        QTest::newRow("lab") << "lab.md" << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
+        QTest::newRow("hello") << "README.md" << QByteArray("Committed at index 3\n");
+        QTest::newRow("first") << "docs/guide-embed.md" << QByteArray("450 cents to the bakery\n");
+        QTest::newRow("counter") << "docs/reference/embedding.md" << QByteArray("2\n42\n42\n");
+        QTest::newRow("lab") << "docs/reference/lab.md"
+                             << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
     }
     void theExamplesAreTheDocumentedOnes()
     {
@@ -70,7 +72,7 @@ private Q_SLOTS:
         const QByteArray source =
             contentOf(testclass::sourcePath("resources/examples/embedding/") + name + ".cpp");
         QFETCH(const QString, page);
-        QVERIFY(contentOf(testclass::sourcePath("docs/") + page).contains(source.mid(source.indexOf('#'))));
+        QVERIFY(contentOf(testclass::sourcePath(page)).contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());

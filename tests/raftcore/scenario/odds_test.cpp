@@ -213,7 +213,7 @@ private Q_SLOTS:
                                               delayMs, 100 * expected, 100 * measured);
         QVERIFY2(std::abs(measured - expected) < 3 * std::sqrt(expected * (1 - expected) / trials),
                  qPrintable(row));
-        QFile guide(testclass::sourcePath(QStringLiteral("docs/lab.md")));
+        QFile guide(testclass::sourcePath(QStringLiteral("docs/contributing/verification.md")));
         QVERIFY(guide.open(QIODevice::ReadOnly));
         QVERIFY2(guide.readAll().contains(row.toUtf8()), qPrintable(row));
     }

@@ -13,7 +13,7 @@ namespace tst_tracedocs {
 using namespace raft;
 using namespace raft::trace;
 
-// docs/trace-format.md is a public contract: what it shows is what we write.
+// docs/reference/trace-format.md is a public contract: what it shows is what we write.
 class TraceDocsTest : public QObject {
     Q_OBJECT
 private:
@@ -23,7 +23,7 @@ private:
 private Q_SLOTS:
     void initTestCase()
     {
-        QFile page(testclass::sourcePath("docs/trace-format.md"));
+        QFile page(testclass::sourcePath("docs/reference/trace-format.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         m_page = page.readAll();
         bool isExample = false;

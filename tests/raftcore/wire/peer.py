@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A stranger's codec: written after docs/protocol.md alone, with the Python that stands there.
+"""A stranger's codec: written after docs/reference/protocol.md alone, with the Python that stands there.
 
 peer.py PROTOCOL.md KEY   (KEY may be empty)
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-// Messages for the tests of the wire: the examples of docs/protocol.md, and random ones.
+// Messages for the tests of the wire: the examples of docs/reference/protocol.md, and random ones.
 namespace raft::wire::samples {
 
 inline CodecOptions options()
@@ -73,7 +73,7 @@ inline InstallSnapshot chunk()
     return made;
 }
 
-// One of every message, in the order of docs/protocol.md.
+// One of every message, in the order of docs/reference/protocol.md.
 inline std::vector<Datagram> all()
 {
     Forward append;

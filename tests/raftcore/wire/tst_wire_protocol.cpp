@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// docs/protocol.md and the code say the same.
+// docs/reference/protocol.md and the code say the same.
 #include "tests/raftcore/wire/samples.h"
 
 #include "raftcore/wire/names.h"
@@ -21,7 +21,7 @@ using namespace raft::wire;
 
 namespace {
 
-const QString page = testclass::sourcePath("docs/protocol.md");
+const QString page = testclass::sourcePath("docs/reference/protocol.md");
 
 QString protocol()
 {

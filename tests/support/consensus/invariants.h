@@ -14,7 +14,7 @@ std::string text(Index index);
 std::string text(Term term);
 
 struct Breach {
-    std::string property; // by the names of docs/correctness.md
+    std::string property; // by the names of docs/reference/correctness.md
     NodeId node;
     std::string what;
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include <QAbstractTextDocumentLayout>
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "tests/support/paths.h"
@@ -11,6 +12,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QDesktopServices>
+#include <QDirIterator>
 #include <QImageReader>
 #include <QLabel>
 #include <QLineEdit>
@@ -56,6 +58,17 @@ struct NoticeTranslator : QTranslator {
         return QByteArray(source).contains("only in English") ? u"Nur Englisch"_s : QString();
     }
 };
+
+// Such as "/reference/faults.md"
+QStringList pagesIn(const QDir& folder)
+{
+    QStringList pages;
+    for (QDirIterator each(folder.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
+         each.hasNext();)
+        pages << each.next().mid(folder.path().size());
+    pages.sort();
+    return pages;
+}
 
 } // namespace
 
@@ -117,9 +130,12 @@ private Q_SLOTS:
     void everyPageFitsAndHasItsLinksAndPictures()
     {
         const QDir docs = ui::manual::builtInDocs();
-        const QStringList pages = docs.entryList({u"*.md"_s});
-        QVERIFY(pages.contains(u"manual.md"));
-        QCOMPARE(pages, QDir(testclass::sourcePath("docs")).entryList({u"*.md"_s}));
+        const QStringList pages = pagesIn(docs);
+        QVERIFY(pages.contains(u"/manual.md") && pages.contains(u"/reference/faults.md"));
+        QStringList forUsers = pagesIn(QDir(testclass::sourcePath("docs")));
+        QVERIFY(forUsers.removeIf([](const QString& page) { return page.startsWith(u"/contributing/"); })
+                > 0);
+        QCOMPARE(pages, forUsers);
         ManualWindow window(m_themes);
         window.resize(1100, 700);
         window.show();
@@ -133,10 +149,11 @@ private Q_SLOTS:
                      qPrintable(page));
             for (const QTextCharFormat& format : formatsOf(shown)) {
                 if (const QString link = format.anchorHref(); !link.isEmpty() && !link.startsWith(u"http"))
-                    links << (link.startsWith(u'#') ? page + link : link);
+                    links << QUrl(page).resolved(QUrl(link)).toString();
                 if (!format.isImageFormat())
                     continue;
-                const QString picture = docs.filePath(format.toImageFormat().name());
+                const QString picture =
+                    docs.path() + QUrl(page).resolved(QUrl(format.toImageFormat().name())).path();
                 QVERIFY2(QImageReader(picture).canRead(), qPrintable(picture));
             }
         }
@@ -145,6 +162,24 @@ private Q_SLOTS:
         links.removeDuplicates();
         links.removeIf([&](const QString& link) { return shown.follow(QUrl(link)); });
         QCOMPARE(links.join(u' '), QString());
+    }
+
+    void linksAndPicturesAreRelativeToTheirPage()
+    {
+        QVERIFY(QDir(m_folder.path()).mkdir(u"deep"_s));
+        write(u"deep/a.md"_s, "[Beside](b.md)\n");
+        write(u"deep/b.md"_s, "![Stripes](../wide.png)\n\n[Above](../picture.md)\n");
+        QVERIFY(view().follow(QUrl(u"deep/a.md"_s)));
+        click(view(), u"Beside"_s);
+        QCOMPARE(view().page(), u"deep/b.md"_s);
+        QVERIFY(view().document()->documentLayout()->blockBoundingRect(view().document()->begin()).height()
+                > 80);
+        QVERIFY(!view().follow(QUrl(u"../../%1/long.md"_s.arg(QDir(m_folder.path()).dirName()))));
+        click(view(), u"Above"_s);
+        QCOMPARE(view().page(), u"picture.md"_s);
+        view().backward();
+        view().home();
+        QCOMPARE(view().page(), u"README.md"_s);
     }
 
     void itStartsAtTheIndexAndHidesComments()

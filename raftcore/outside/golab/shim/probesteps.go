@@ -4,7 +4,7 @@
 // +build faketime
 
 // The probes follow the path that each goroutine takes through the student's Raft, and report it together with the
-// state that it leaves behind (probestate.go). virtual/tool/probes.go inserts their calls, and docs/trace-format.md
+// state that it leaves behind (probestate.go). virtual/tool/probes.go inserts their calls, and docs/reference/trace-format.md
 // describes their reports.
 //
 // In virtual time only one goroutine runs, until it blocks. So the probes need no lock. They never block, draw no

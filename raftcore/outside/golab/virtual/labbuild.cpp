@@ -18,7 +18,7 @@ namespace raft::outside {
 
 namespace {
 
-// docs/your-raft.md names these too.
+// docs/reference/your-raft.md names these too.
 constexpr QStringView oldestGo = u"1.18", newestGo = u"1.27";
 
 QByteArray contentOf(const QString& path)

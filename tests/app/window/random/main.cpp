@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Plays random seeds, or the scripts in the files and folders that it is given. See docs/developing.md.
+// Plays random seeds, or the scripts in the files and folders that it is given. See docs/contributing/developing.md.
 #include "raftcore/platform/supervisor.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/random/chooser.h"

@@ -6,7 +6,7 @@
 
 namespace randomuser {
 
-// Remembers what the user did and saw, and judges each step by that alone. docs/correctness.md states the properties.
+// Remembers what the user did and saw, and judges each step by that alone. docs/contributing/verification.md states the properties.
 class Oracle {
 public:
     // Empty if all is well. Otherwise the first line names the kind of failure, and the others give the details.

@@ -8,7 +8,7 @@ namespace randomuser {
 
 using namespace Qt::StringLiterals;
 
-// One line of a script: "do cluster.quit > Save > a". docs/developing.md lists the verbs.
+// One line of a script: "do cluster.quit > Save > a". docs/contributing/developing.md lists the verbs.
 struct Step {
     QString action;
     QStringList answers{}; // to the dialogs that it opens

@@ -29,7 +29,7 @@ const RuleInfo& infoOf(Rule rule)
     return *std::find_if(allRules().begin(), allRules().end(), [&](const RuleInfo& info) { return info.rule == rule; });
 }
 
-// The end of the scenario's row in docs/rules.md: the schedule, what came of it without the rule and with it, the lesson.
+// The end of the scenario's row in docs/reference/rules.md: the schedule, what came of it without the rule and with it, the lesson.
 std::string rowOf(const Scenario& scenario)
 {
     const std::string result = scenario.property.empty() ? std::to_string(scenario.off) + "→" + std::to_string(scenario.on) : std::string(scenario.property);
@@ -88,7 +88,7 @@ private Q_SLOTS:
 
     void theDocumentTellsEveryRuleAndWhatCameOfIt()
     {
-        QFile file(testclass::sourcePath("docs/rules.md"));
+        QFile file(testclass::sourcePath("docs/reference/rules.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QList<QByteArray> lines = file.readAll().split('\n');
         int rows = 0;

@@ -7,7 +7,7 @@
 
 namespace raft::simulation {
 
-// An outcome may stay unknown only in the cases that docs/embedding.md lists. That a node has reached a leader in time
+// An outcome may stay unknown only in the cases that docs/reference/embedding.md lists. That a node has reached a leader in time
 // shows in its later appends: if it keeps accepting those, it must answer the earlier one too.
 class AnswerJudge {
 public:

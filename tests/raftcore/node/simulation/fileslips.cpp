@@ -150,7 +150,7 @@ bool Operator::loseMostFiles()
     for (Host* host : restoresCluster ? m_members : Hosts())
         m_world.kill(*host);
     // With a new file, a node of an earlier release does not greet a member that was added, whose forced recovery then
-    // waits for it. So the operator upgrades these nodes, as docs/upgrading.md says.
+    // waits for it. So the operator upgrades these nodes, as docs/reference/upgrading.md says.
     const bool mustUpgrade = survivor.release == Release::Current && survivor.options.joins;
     for (Host* host : allBut(survivor)) {
         if (mustUpgrade) {

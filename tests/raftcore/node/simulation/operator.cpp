@@ -108,11 +108,11 @@ void Operator::play(std::string_view only)
                                  Release::WithoutProofs})
         : Release::Current;
     if (oldest == Release::WithoutDisks)
-        m_common.datagramSize = 0; // as docs/upgrading.md demands
+        m_common.datagramSize = 0; // as docs/reference/upgrading.md demands
     const bool isMixed = m_dice.oneIn(2);
     for (std::size_t left = m_dice.pick(std::array<std::size_t, 6>{2, 3, 3, 3, 4, 5}); left > 0; --left) {
         Host& host = newJoiner();
-        // docs/upgrading.md rules out founding a cluster with both 0.2.0 and today's release.
+        // docs/reference/upgrading.md rules out founding a cluster with both 0.2.0 and today's release.
         const Release next = oldest == Release::WithoutDisks ? Release::WithoutIdentities : Release::Current;
         host.release = isMixed && m_dice.oneIn(2) ? next : oldest;
         m_members.push_back(&host);

@@ -7,7 +7,7 @@
 
 namespace raft::simulation {
 
-// The assumptions that docs/embedding.md states, by the words with which it begins them.
+// The assumptions that docs/reference/embedding.md states, by the words with which it begins them.
 inline constexpr std::string_view mostFilesAreKept = "Most voters keep their files.";
 inline constexpr std::string_view lossIsKnown =
     "A lost or restored file is declared, or the members know better.";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The contract of docs/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
+// The contract of docs/reference/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
 #include "raftcore/node/newcluster.h"
 #include "tests/raftcore/node/simulation/threelogs.h"
 

@@ -235,7 +235,7 @@ private Q_SLOTS:
 
     void theManualStatesTheAssumptions()
     {
-        QFile manual(testclass::sourcePath("docs/embedding.md"));
+        QFile manual(testclass::sourcePath("docs/reference/embedding.md"));
         QVERIFY(manual.open(QIODevice::ReadOnly));
         const QByteArray text = manual.readAll();
         for (const std::string_view assumption : {mostFilesAreKept, lossIsKnown})

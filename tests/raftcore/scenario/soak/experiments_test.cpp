@@ -36,7 +36,7 @@ Spread elections(const std::string& range, std::uint64_t trials)
 
 } // namespace
 
-// §9.3: 287 ms with 5 ms of randomness; 35 ms on average from 12 to 24 ms. More in docs/lab.md.
+// §9.3: 287 ms with 5 ms of randomness; 35 ms on average from 12 to 24 ms. More in docs/reference/lab.md.
 void ExperimentsTest::electionsTakeAsLongAsThePaperSays_data()
 {
     QTest::addColumn<std::string>("range");

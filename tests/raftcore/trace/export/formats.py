@@ -171,7 +171,7 @@ def check_dslogs(path):
 
 
 def check_pcapng(path):
-    """Block by block; and of each packet the sums of IPv4 and UDP, and the datagram's checksum (docs/protocol.md)."""
+    """Block by block; and of each packet the sums of IPv4 and UDP, and the datagram's checksum (docs/reference/protocol.md)."""
     with open(path, "rb") as file:
         data = file.read()
     at, interfaces, counts, times = 0, 0, Counter(), 0
