@@ -120,19 +120,14 @@ void postponeStopsOfEtcd(Lines& lines)
     }
 }
 
-// These lines name no node, so they count only in a file that one node wrote.
-void readLateStepDownsOfHashicorp(Lines& lines)
+// Consul and Nomad print the first two, and Vault the third. "lost leadership because received a requestVote" is not
+// among them, because followers print it too.
+bool tellsOfLostLeadership(const Line& line)
 {
-    // Consul and Nomad print the first two, and Vault the third. "lost leadership because received a requestVote"
-    // is not among them, because followers print it too.
     static const auto hasLed = expression(
         "cluster leadership lost|successfully transferred leadership|leadership lost, stopping active|"
         "has newer term, stopping replication|lost leadership during transfer");
-    const auto remark = std::ranges::find_if(lines, [](const Line& line) {
-        return !line.isInterpreted && !line.node.isEmpty() && searchedPart(line.words).contains(hasLed);
-    });
-    if (remark != lines.end())
-        dateLateStepDown(lines, *remark, remark->node);
+    return !line.isInterpreted && searchedPart(line.words).contains(hasLed);
 }
 
 // hashicorp/raft calls itself "Node at 10.0.0.1:8300 [Follower]".
@@ -210,9 +205,12 @@ bool isEtcd(const Lines& lines)
     // Course labs borrow etcd's sentences, but not its ids or its logger.
     static const auto form = expression(
         R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: )[\da-f]+) (?:(?:became \S+|elected leader \w+) at term \d|)"
-        R"(\[term \d+\] starts to transfer leadership))");
+        R"(\[term \d+\] starts to transfer leadership|stepped down to follower since quorum)|)"
+        R"re("leadership transfer starting","local-member-id")re");
     return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
-        return mentions(line, "term ") && searchedPart(line.text).contains(form);
+        return (mentions(line, " at term ") || mentions(line, "leadership ")
+                || mentions(line, "since quorum"))
+            && searchedPart(line.text).contains(form);
     });
 }
 
@@ -279,17 +277,23 @@ void readEtcd(Lines& lines, HostNames& names)
 
 bool isHashicorp(const Lines& lines)
 {
-    static const auto form = expression(R"((?i)entering \w+ state)");
+    static const auto role = expression(R"((?i)entering \w+ state)");
+    static const auto stepDown = expression(
+        "(?i)raft: (?:failed to contact quorum of nodes, stepping down|starting leadership transfer)|"
+        "(?:consul|nomad|server): cluster leadership lost");
     return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
-        return (mentions(line, "Node at ") || mentions(line, "\"@message\""))
-            && searchedPart(line.text).contains(form);
+        if (mentions(line, "Node at ") || mentions(line, "\"@message\""))
+            return searchedPart(line.text).contains(role);
+        return (mentions(line, " quorum of ") || mentions(line, " leadership "))
+            && searchedPart(line.text).contains(stepDown);
     });
 }
 
 std::map<std::string, Lines> splitByContainer(const Lines& lines)
 {
-    // "vault-1  | …" or "[pod/vault-1/vault] …"
-    static const auto prefix = expression(R"(^(?|([A-Za-z][\w.-]*) +\| |\[pod/([\w.-]+)/[\w.-]+\] ))");
+    // "vault-1  | …", "vault-1 2024-03-05…" or "[pod/vault-1/vault] …"
+    static const auto prefix =
+        expression(R"(^(?|([A-Za-z][\w.-]*) +(?:\| |\d{4}[-/]\d\d[-/]\d\d)|\[pod/([\w.-]+)/[\w.-]+\] ))");
     std::map<std::string, Lines> containers;
     for (const Line& line : lines) {
         if (const auto found = prefix.match(searchedPart(line.text)); found.hasMatch())
@@ -325,10 +329,12 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
         // Each start prints "initial configuration: index=7 servers=…".
         {Meaning::Up, expression(R"((?i)initial configuration\b.*\bindex"?[=:])")},
     };
+    Line* stepDown = nullptr; // It names no node, but the "entering follower state" after it does.
     for (Line& line : lines) {
         if (line.isInterpreted)
             continue;
         const QString text = searchedPart(line.words);
+        line.timesOut = mentions(line, "starting election");
         const auto found = matchPhrase(phrases, text, line);
         if (!found.hasMatch())
             continue;
@@ -337,14 +343,20 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
             line.ledUntilHere = Term();
         if (const std::string address = ownAddressIn(line); !address.empty())
             line.node = addresses.nodeNamedBy(address);
+        if (stepDown != nullptr && stepDown->node.isEmpty() && line.meaning == Meaning::Follower)
+            stepDown->node = line.node;
+        stepDown = line.ledUntilHere && line.meaning == Meaning::Follower ? &line : nullptr;
     }
     // The JSON form leaves out the address.
-    const auto first = std::ranges::find_if(
-        lines, [](const Line& line) { return !line.isInterpreted && line.isUnderstood(); });
+    const auto first = std::ranges::find_if(lines, [](const Line& line) {
+        return !line.isInterpreted && (line.isUnderstood() || tellsOfLostLeadership(line));
+    });
     if (first != lines.end() && writersOf(lines).empty())
         first->node = nodeOfFile();
     giveToOnlyWriter(lines);
-    readLateStepDownsOfHashicorp(lines);
+    if (const auto remark = std::ranges::find_if(lines, tellsOfLostLeadership);
+        remark != lines.end() && !remark->node.isEmpty())
+        dateLateStepDown(lines, *remark, remark->node);
 }
 
 bool showsPreVotes(const Lines& lines)

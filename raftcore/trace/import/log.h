@@ -58,6 +58,7 @@ struct Line {
     bool isExported = false;    // worded as in our own exports
     bool isHearsay = false;     // written by another node than `node`
     bool isDisputed = false;    // another node leads the same term, but the log proves no violation
+    bool timesOut = false;      // The node's election timer expires, so it does not lead.
     // It begins an election, even if the node is a candidate already and no term tells the two apart.
     bool isNewCandidacy = false;
     // The node steps down or hands over, so it was the leader until this line. The term is 0 if it is unknown.

@@ -12,14 +12,14 @@ namespace {
 // What the lines so far say about one node.
 struct NodeSoFar {
     Line* firstLine = nullptr;
-    bool mayHaveLedAllAlong = true; // It has not started, voted, or changed its role or its term.
+    bool mayHaveLedAllAlong = true; // It has not started, timed out, voted, or changed its role or its term.
     bool leads = false;
     Term term;
 
     void read(Line& line)
     {
         const bool isNewTerm = !term.isZero() && line.term > term;
-        const bool acts = line.meaning != Meaning::None && line.meaning != Meaning::Denial;
+        const bool acts = line.timesOut || (line.meaning != Meaning::None && line.meaning != Meaning::Denial);
         const bool endsLeadership = line.meaning == Meaning::Down || line.meaning == Meaning::Up
             || (line.meaning > Meaning::Leader && line.meaning <= Meaning::Follower);
         mayHaveLedAllAlong = mayHaveLedAllAlong && !acts && !isNewTerm;
@@ -33,13 +33,15 @@ struct NodeSoFar {
 void dateLateStepDown(Lines& lines, Line& remark, const NodeId& node)
 {
     Line* stepDown = nullptr;
-    for (Line* line = lines.data(); line != &remark; ++line) {
-        if (line->node != node)
+    for (Line& line : lines) {
+        const bool isEarlier =
+            &line < &remark || (line.time && line.time < remark.time); // A file may run backward.
+        if (line.node != node || !isEarlier)
             continue;
-        if (line->meaning == Meaning::Leader || line->ledUntilHere)
+        if (line.meaning == Meaning::Leader || line.ledUntilHere)
             return;
-        if (line->meaning == Meaning::Follower)
-            stepDown = line;
+        if (line.meaning == Meaning::Follower)
+            stepDown = &line;
     }
     if (stepDown == nullptr && remark.node == node && remark.meaning == Meaning::None) {
         stepDown = &remark;

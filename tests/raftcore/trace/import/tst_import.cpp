@@ -553,6 +553,16 @@ private Q_SLOTS:
         };
         row("in the first line", quits + follows(2), "a:1 (?) 0-0");
         row("said twice", busy + quits + follows(2) + raft(3, "cluster leadership lost"), "a:1 (?) 0-2");
+        row("newest first", raft(3, "cluster leadership lost") + follows(2) + quits + busy, "a:1 (?) 2-2");
+        row("only warnings", busy + raft(1, "heartbeat timeout reached, starting election") + quits,
+            "n0 (?) 2-2");
+        row("only the program says so", busy + raft(2, "consul: cluster leadership lost"), "n0 (?) 0-2");
+        const QByteArray other = hashicorpLog("b:1", 3, "F");
+        row("two servers in a file", busy + quits + follows(2) + other, "a:1 (?) 2-2");
+        row("two servers with their names",
+            "one " + busy + "one " + follows(2) + "two " + other + "one "
+                + raft(4, "cluster leadership lost"),
+            "a:1 (?) 0-2");
         row("lines are missing", follows(0) + quits + follows(2), "a:1 (?) 2-2");
         row("the election is known", hashicorpLog("a:1", 0, "4") + quits + follows(2), "a:1 (4) 0-2");
         row("a transfer that fails", follows(0) + raft(1, "starting leadership transfer") + raft(5, "other"),
@@ -576,6 +586,8 @@ private Q_SLOTS:
             slow + etcd(2, "a1 stepped down to follower since quorum is not active")
                 + etcd(2, "a1 became follower at term 4") + etcd(2, "raft.node: a1 lost leader a1 at term 4"),
             "a1 (4) 0-2");
+        row("etcd only says so", slow + etcd(2, "a1 stepped down to follower since quorum is not active"),
+            "a1 (?) 0-2");
         row("etcd hands over", slow + handsOver + deposed, "a1 (4) 0-2");
         row("etcd is deposed", slow + deposed + etcd(3, "raft.node: a1 lost leader a1 at term 5"),
             "a1 (4) 0-2");
