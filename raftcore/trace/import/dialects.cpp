@@ -74,8 +74,8 @@ void readStepDownsOfEtcd(Lines& lines, const std::function<NodeId(const QString&
     // "raft.node: 8a0d lost leader 8a0d at term 5", where the node names itself
     static const auto hasLed = expression(R"(\b([\da-f]{1,16}) (?:lost leader|changed leader from) \1\b)");
     std::map<NodeId, Line*> lateRemarks; // the first of each node
-    std::map<NodeId, Line*>
-        withoutTerm; // Having lost its quorum, a node becomes a follower in the same term.
+    // Having lost its quorum, a node becomes a follower in the same term, so its next line tells that term.
+    std::map<NodeId, Line*> withoutTerm;
     for (Line& line : lines) {
         if (const auto waiting = withoutTerm.extract(line.node); waiting && line.meaning == Meaning::Follower)
             waiting.mapped()->ledUntilHere = line.term;

@@ -16,7 +16,7 @@ struct NodeSoFar {
     bool leads = false;
     Term term;
 
-    void read(Line& line)
+    void read(const Line& line)
     {
         const bool isNewTerm = !term.isZero() && line.term > term;
         const bool acts = line.timesOut || (line.meaning != Meaning::None && line.meaning != Meaning::Denial);
@@ -34,8 +34,8 @@ void dateLateStepDown(Lines& lines, Line& remark, const NodeId& node)
 {
     Line* stepDown = nullptr;
     for (Line& line : lines) {
-        const bool isEarlier =
-            &line < &remark || (line.time && line.time < remark.time); // A file may run backward.
+        // Some log viewers copy the newest line first.
+        const bool isEarlier = &line < &remark || (line.time && line.time < remark.time);
         if (line.node != node || !isEarlier)
             continue;
         if (line.meaning == Meaning::Leader || line.ledUntilHere)
