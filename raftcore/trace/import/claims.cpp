@@ -10,11 +10,6 @@ namespace {
 
 using Terms = std::map<NodeId, Term>;
 
-bool givesRole(const Line& line)
-{
-    return line.meaning >= Meaning::Leader && line.meaning <= Meaning::Follower;
-}
-
 // Weak evidence of a role counts only in a log that has no better, or if the tester confirms it.
 void keepBestEvidence(Run& run, Evidence best, Term contested)
 {

@@ -353,6 +353,11 @@ Meaning roleNamed(const QString& word)
                                            : Meaning::None;
 }
 
+bool givesRole(const Line& line)
+{
+    return line.meaning >= Meaning::Leader && line.meaning <= Meaning::Follower;
+}
+
 Error tooManyNodes(const std::string& path)
 {
     return Error{files::ErrorText::tr("%1: the log has more than %2 nodes, the limit for a recording")

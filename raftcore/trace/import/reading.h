@@ -41,6 +41,7 @@ QString withPlainSpaces(QString text); // no-break spaces and other wide or narr
 std::string withoutPort(const std::string& address);
 Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
+bool givesRole(const Line& line);
 Error tooManyNodes(const std::string& path);
 std::set<NodeId> writersOf(const Lines& lines);
 bool overlapInTime(const Lines& one, const Lines& other);

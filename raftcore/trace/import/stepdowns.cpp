@@ -20,8 +20,8 @@ struct NodeSoFar {
     {
         const bool isNewTerm = !term.isZero() && line.term > term;
         const bool acts = line.timesOut || (line.meaning != Meaning::None && line.meaning != Meaning::Denial);
-        const bool endsLeadership = line.meaning == Meaning::Down || line.meaning == Meaning::Up
-            || (line.meaning > Meaning::Leader && line.meaning <= Meaning::Follower);
+        const bool endsLeadership =
+            givesRole(line) || line.meaning == Meaning::Down || line.meaning == Meaning::Up;
         mayHaveLedAllAlong = mayHaveLedAllAlong && !acts && !isNewTerm;
         leads = line.meaning == Meaning::Leader || (leads && !endsLeadership && !isNewTerm);
         term = std::max(term, line.term);
