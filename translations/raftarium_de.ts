@@ -12688,7 +12688,7 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 tritt zurück</translation>
     </message>
     <message>
-        <source>%1 hands over its leadership</source>
+        <source>%1 hands over</source>
         <translation>%1 übergibt die Führung</translation>
     </message>
 </context>

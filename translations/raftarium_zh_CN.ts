@@ -12661,7 +12661,7 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 退位</translation>
     </message>
     <message>
-        <source>%1 hands over its leadership</source>
+        <source>%1 hands over</source>
         <translation>%1 移交领导权</translation>
     </message>
 </context>

@@ -13,7 +13,7 @@ std::string eventText(const Line& line)
     const std::string_view node = line.node.view(), peer = line.peer.view();
     if (line.ledUntilHere && !node.empty()) {
         return (line.meaning == Meaning::Follower ? files::ErrorText::tr("%1 steps down")
-                                                  : files::ErrorText::tr("%1 hands over its leadership"))
+                                                  : files::ErrorText::tr("%1 hands over"))
             .arg(node);
     }
     switch (line.meaning) {
