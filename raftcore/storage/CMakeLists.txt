@@ -1,10 +1,5 @@
 # SPDX-License-Identifier: MIT
 # It calls SQLite directly, because Qt Sql converts every value.
-find_package(SQLite3 REQUIRED)
-if(NOT TARGET SQLite3::SQLite3) # CMake 4.3 has renamed the target.
-  add_library(SQLite3::SQLite3 INTERFACE IMPORTED)
-  target_link_libraries(SQLite3::SQLite3 INTERFACE SQLite::SQLite3)
-endif()
 raftarium_library(raftcore_storage
   SOURCES
     backup.cpp backup.h

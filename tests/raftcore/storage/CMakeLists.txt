@@ -6,6 +6,5 @@ raftarium_test(tst_memorydisk SOURCES tst_memorydisk.cpp diskfixture.h LINK raft
 raftarium_test(tst_clusterdirectory SOURCES tst_clusterdirectory.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_slicedwriter SOURCES tst_slicedwriter.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 if(NOT WIN32) # It replaces SQLite's pwrite().
-  find_package(SQLite3 REQUIRED)
-  raftarium_test(tst_quota SOURCES tst_quota.cpp diskfixture.h LINK raftcore_storage SQLite::SQLite3 LABELS storage)
+  raftarium_test(tst_quota SOURCES tst_quota.cpp diskfixture.h LINK raftcore_storage SQLite3::SQLite3 LABELS storage)
 endif()
