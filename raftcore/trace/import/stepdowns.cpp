@@ -9,24 +9,39 @@ namespace raft::trace::logs {
 
 namespace {
 
+bool fitsSittingLeader(const Line& line)
+{
+    return !line.timesOut && (line.meaning == Meaning::None || line.meaning == Meaning::Denial);
+}
+
 // What the lines so far say about one node.
 struct NodeSoFar {
     Line* firstLine = nullptr;
     bool mayHaveLedAllAlong = true; // It has not started, timed out, voted, or changed its role or its term.
     bool leads = false;
     Term term;
+    Line* unseenStart = nullptr; // of its present leadership, if the log lacks that election
 
     void read(const Line& line)
     {
         const bool isNewTerm = !term.isZero() && line.term > term;
-        const bool acts = line.timesOut || (line.meaning != Meaning::None && line.meaning != Meaning::Denial);
         const bool endsLeadership =
             givesRole(line) || line.meaning == Meaning::Down || line.meaning == Meaning::Up;
-        mayHaveLedAllAlong = mayHaveLedAllAlong && !acts && !isNewTerm;
+        mayHaveLedAllAlong = mayHaveLedAllAlong && fitsSittingLeader(line) && !isNewTerm;
         leads = line.meaning == Meaning::Leader || (leads && !endsLeadership && !isNewTerm);
         term = std::max(term, line.term);
+        if (!leads || line.meaning == Meaning::Leader)
+            unseenStart = nullptr;
     }
 };
+
+// The term of a leader that prints this line, or 0. "8a0d lost leader 8a0d at term 5" may have the next one already.
+Term termOfLeader(const Line& line)
+{
+    if (line.ledUntilHere)
+        return *line.ledUntilHere;
+    return fitsSittingLeader(line) && line.peer != line.node ? line.term : Term();
+}
 
 } // namespace
 
@@ -56,6 +71,13 @@ void addUnseenLeaders(Run& run)
     std::map<Term, NodeId> leaders;
     for (const std::size_t election : run.elections)
         leaders.emplace(run.lines[election].term, run.lines[election].node);
+    const auto setTermLed = [&leaders](NodeSoFar& node, Term term) {
+        Line& start = *node.unseenStart;
+        start.leadsFromHere = term;
+        // Such a line is too little evidence for two leaders in one term.
+        start.isDisputed = !term.isZero() && leaders.emplace(term, start.node).first->second != start.node;
+        node.term = std::max(node.term, term);
+    };
     std::map<NodeId, NodeSoFar> nodes;
     for (Line& line : run.lines) {
         if (line.node.isEmpty())
@@ -64,15 +86,13 @@ void addUnseenLeaders(Run& run)
         if (node.firstLine == nullptr)
             node.firstLine = &line;
         if (line.ledUntilHere && !node.leads) {
-            const Term term = line.ledUntilHere->isZero() ? node.term : *line.ledUntilHere;
-            Line& start = node.mayHaveLedAllAlong ? *node.firstLine : line;
-            start.leadsFromHere = term;
-            // Such a line is too little evidence for two leaders in one term.
-            start.isDisputed = !term.isZero() && leaders.emplace(term, line.node).first->second != line.node;
-            run.elections.push_back(static_cast<std::size_t>(&start - run.lines.data()));
+            node.unseenStart = node.mayHaveLedAllAlong ? node.firstLine : &line;
+            run.elections.push_back(static_cast<std::size_t>(node.unseenStart - run.lines.data()));
             node.leads = true;
             node.mayHaveLedAllAlong = false;
-            node.term = std::max(node.term, term);
+            setTermLed(node, line.ledUntilHere->isZero() ? node.term : *line.ledUntilHere);
+        } else if (node.unseenStart != nullptr && node.term.isZero()) {
+            setTermLed(node, termOfLeader(line)); // A handover has several lines, and not all name the term.
         }
         node.read(line);
     }
