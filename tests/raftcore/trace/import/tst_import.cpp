@@ -543,8 +543,12 @@ private Q_SLOTS:
         for (const char* words :
              {"Failed to contact quorum of nodes, stepping down", "new leader elected, stepping down",
               "removed ourself, transitioning to follower", "starting leadership transfer: id=b",
-              "peer has newer term, stopping replication: peer=b"})
+              "peer has newer term, stopping replication: peer=b"}) {
             QTest::newRow(words) << QByteArray(busy + raft(2, words) + follows(2)) << "a:1 (?) 0-2";
+            const bool handsOver = QByteArray(words).startsWith("starting");
+            QTest::addRow("only %s", words)
+                << QByteArray(busy + raft(2, words)) << (handsOver ? "n0 (?) 0-" : "n0 (?) 0-2");
+        }
         for (const char* words : {"cluster leadership lost", "successfully transferred leadership: attempt=0",
                                   "leadership lost, stopping active operation"})
             QTest::newRow(words) << QByteArray(busy + follows(2) + raft(3, words)) << "a:1 (?) 0-2";
@@ -589,6 +593,18 @@ private Q_SLOTS:
         row("etcd only says so", slow + etcd(2, "a1 stepped down to follower since quorum is not active"),
             "a1 (?) 0-2");
         row("etcd hands over", slow + handsOver + deposed, "a1 (4) 0-2");
+        const QByteArray begins = etcd(0, "a1 starts leadership transfer from a1 to b2");
+        const QByteArray follower = etcd(2, "a1 became follower at term 5");
+        row("the handover names its term later", begins + handsOver + deposed, "a1 (4) 0-2");
+        row("only a message names that term", begins + deposed, "a1 (4) 0-2");
+        row("only a denial names that term",
+            begins + etcd(1, "a1 [logterm: 4] rejected MsgVote from c3 [logterm: 3] at term 4") + follower,
+            "a1 (4) 0-2");
+        row("no line names that term", begins + follower, "a1 (?) 0-2");
+        row("only the next term is named",
+            begins + etcd(2, "raft.node: a1 lost leader a1 at term 5")
+                + etcd(3, "b2 became follower at term 5"),
+            "a1 (?) 0-2");
         row("etcd is deposed", slow + deposed + etcd(3, "raft.node: a1 lost leader a1 at term 5"),
             "a1 (4) 0-2");
         row("etcd hears its successor",
