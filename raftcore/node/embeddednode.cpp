@@ -296,9 +296,10 @@ void EmbeddedNode::reportChanges()
     if (m_wasRecovering && !raft.hasForgotten())
         m_log.recovered();
     m_wasRecovering = raft.hasForgotten();
-    // A node that is catching up passes through the configurations before its own.
-    if (!raft.hasForgotten() && raft.configurationIndex() <= raft.commitIndex()) {
-        const bool isMember = raft.configuration().isMember(m_options.id);
+    // A node that is catching up passes through the configurations before its own. Only a removal must be committed:
+    // after a restart, the node may get its removal before it learns that its membership was committed.
+    const bool isMember = raft.configuration().isMember(m_options.id);
+    if (!raft.hasForgotten() && (isMember || raft.configurationIndex() <= raft.commitIndex())) {
         if (std::exchange(m_wasMember, isMember) && !isMember)
             m_log.removed();
     }

@@ -104,6 +104,32 @@ private Q_SLOTS:
         QVERIFY(stopped > 0 && stopped < 200);
     }
 
+    // After a restart, a node does not know that its configuration is committed, and may get the next one first.
+    void aNodeThatRestartsDuringItsRemovalReportsIt()
+    {
+        for (int downMs = 0; downMs < 100; downMs += 5) {
+            World world(static_cast<std::uint64_t>(downMs));
+            world.applied = [](const Host&, raft::Index, const raft::Entry&, std::uint64_t) { };
+            foundThree(world);
+            Host &leader = world.hosts[0], &other = world.hosts[1], &last = world.hosts[2];
+            const auto order = [&](const raft::AdminOrder& what, raft::Duration wait) {
+                world.administer(leader, what, [](const raft::Answer&) { });
+                world.run(wait);
+            };
+            for (Host& host : world.hosts)
+                world.start(host);
+            order(raft::client::TransferLeader{leader.id()}, 2s);
+            order(raft::client::RemoveMember{other.id()}, 2s); // so that the log has a configuration
+            order(raft::client::AddMember{other.id(), other.address()}, 2s);
+            world.kill(last);
+            order(raft::client::RemoveMember{last.id()}, downMs * 1ms);
+            world.start(last);
+            world.run(3s);
+            QCOMPARE(leader.status().members.size(), 2U);
+            QCOMPARE(QByteArray::fromStdString(last.log).count("has been removed"), 1);
+        }
+    }
+
     void aSeedRepeatsItsRun()
     {
         const Outcome once = Operator::run(1), again = Operator::run(1);
