@@ -127,9 +127,11 @@ Result<HarmFinder> HarmFinder::create(const std::vector<Rule>& deviations, std::
 void HarmFinder::addDonors()
 {
     std::vector<Rule> all = m_findings.deviations;
-    if (std::ranges::any_of(all,
-                            isQuorumChange)) // All quorums that do not overlap fail in one of these two ways.
-        all.insert(all.end(), {Rule::Copies1, Rule::Votes1});
+    if (std::ranges::any_of(all, isQuorumChange)) {
+        // All quorums that do not overlap fail in one of these two ways.
+        all.push_back(Rule::Copies1);
+        all.push_back(Rule::Votes1);
+    }
     for (const Rule rule : all) {
         const RuleBook alone = playedRules({rule});
         const std::size_t size = sizeOfHarm(rule);
