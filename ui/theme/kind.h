@@ -12,6 +12,7 @@ namespace ui {
 ///            "cover" "fault" "alarm" "good" "link" "badge" (a pill around a few words) "goodbadge" "faultbadge" "alarmbadge"
 ///   frames   "card" "panel" "popover" "toolbar"; "separator" for a frame that is a line
 ///   line edits "mono"; line edits and item views "bare" (no frame, for use inside of a card)
+///   tab bars of docks "crowded" (less room between the tabs)
 /// May be called again later; the widget is polished anew.
 void setKind(QWidget* widget, const char* kind);
 

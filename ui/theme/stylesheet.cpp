@@ -170,6 +170,7 @@ QTabBar::tab:disabled { color: @textDisabled; }
 QTabBar::tab:focus { color: @accent; }
 QMainWindow > QTabBar { background: @surface; }
 QMainWindow > QTabBar::tab { padding: $7px $9px $6px $9px; }
+QMainWindow > QTabBar[kind="crowded"]::tab { padding-left: $4px; padding-right: $4px; }
 QTabBar::scroller { width: $24px; }
 QTabBar QToolButton { background: @surface; border: none; border-radius: 0; padding: 0; margin: 0; min-width: 0; min-height: 0; }
 )";

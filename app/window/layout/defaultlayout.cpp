@@ -11,7 +11,6 @@
 #include <QBoxLayout>
 #include <QStatusBar>
 #include <QStyle>
-#include <QTabBar>
 
 #include <algorithm>
 #include <array>
@@ -38,18 +37,6 @@ Qt::DockWidgetArea areaOf(PanelSpec::Place place)
     return place == Left  ? Qt::LeftDockWidgetArea
         : place == Bottom ? Qt::BottomDockWidgetArea
                           : Qt::RightDockWidgetArea;
-}
-
-// The width of the row of tabs that the dock is in, or 0 if it has no tab.
-int widthOfTabs(const QMainWindow& window, const QDockWidget& dock)
-{
-    for (const QTabBar* bar : window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
-        for (int tab = 0; bar->isVisible() && tab < bar->count(); ++tab) {
-            if (bar->tabText(tab) == dock.windowTitle())
-                return bar->sizeHint().width();
-        }
-    }
-    return 0;
 }
 
 } // namespace
@@ -263,7 +250,8 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
         const int wanted = showsSource  ? share(34, 620)
             : isAnalyze || hasInspector ? share(26, 520)
                                         : std::max(scaled(240), share(21, 380));
-        widths << std::max(wanted, std::min(widthOfTabs(m_window, *left.first()), share(30, 620)));
+        widths << std::max(wanted,
+                           std::min(m_context.panels.tabs().widthOfTabs(*left.first()), share(30, 620)));
     }
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/layout/docktabs.h"
 
+#include "ui/theme/kind.h"
+
 #include <QContextMenuEvent>
+#include <QCoreApplication>
 #include <QMainWindow>
 #include <QMenu>
 #include <QTabBar>
@@ -16,6 +19,29 @@ namespace {
 void skipIfUnseen(QTabBar& bar)
 {
     bar.setFocusPolicy(bar.geometry().intersects(bar.parentWidget()->rect()) ? Qt::TabFocus : Qt::NoFocus);
+}
+
+bool isCrowded(const QTabBar& bar)
+{
+    return bar.property("kind") == QLatin1String("crowded");
+}
+
+void setCrowded(QTabBar& bar, bool crowded)
+{
+    if (crowded == isCrowded(bar))
+        return;
+    ui::setKind(&bar, crowded ? "crowded" : "");
+    QEvent change(QEvent::StyleChange); // It measures its tabs again.
+    QCoreApplication::sendEvent(&bar, &change);
+}
+
+int uncrowdedWidthOf(QTabBar& bar)
+{
+    const bool wasCrowded = isCrowded(bar);
+    setCrowded(bar, false);
+    const int width = bar.sizeHint().width();
+    setCrowded(bar, wasCrowded);
+    return width;
 }
 
 } // namespace
@@ -49,6 +75,7 @@ void DockTabs::settle()
     for (QTabBar* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
         bar->setElideMode(Qt::ElideNone);
         bar->setUsesScrollButtons(true);
+        setCrowded(*bar, uncrowdedWidthOf(*bar) > bar->width());
         skipIfUnseen(*bar);
         bar->removeEventFilter(this);
         bar->installEventFilter(this);
@@ -65,6 +92,17 @@ void DockTabs::settle()
         dock->setTitleBarWidget(hasTab ? new QWidget(dock) : nullptr);
         delete former;
     }
+}
+
+int DockTabs::widthOfTabs(const QDockWidget& dock) const
+{
+    for (QTabBar* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
+        for (int tab = 0; bar->isVisible() && tab < bar->count(); ++tab) {
+            if (dockOf(*bar, tab) == &dock)
+                return uncrowdedWidthOf(*bar);
+        }
+    }
+    return 0;
 }
 
 QDockWidget* DockTabs::dockOf(const QTabBar& bar, int tab) const
@@ -93,6 +131,8 @@ bool DockTabs::eventFilter(QObject* watched, QEvent* event)
     auto* bar = qobject_cast<QTabBar*>(watched);
     if (bar && (event->type() == QEvent::Resize || event->type() == QEvent::Move))
         skipIfUnseen(*bar);
+    if (bar && event->type() == QEvent::Resize)
+        settleSoon();
     if (!bar || event->type() != QEvent::ContextMenu)
         return QObject::eventFilter(watched, event);
     const auto* asked = static_cast<QContextMenuEvent*>(event);

@@ -13,8 +13,9 @@ class QTabBar;
 namespace app {
 
 // Docks that share a place: their tab is their title, so their title bar would say it twice and is left out. What its
-// buttons do, the menu of the tab does. The tabs scroll where they have no room, so that no word is cut. What is behind
-// another tab is hidden: Qt only puts it beside the window, where the Tab key and screen readers still find it.
+// buttons do, the menu of the tab does. Tabs that have no room move closer together, and then scroll, so that no word is
+// cut. What is behind another tab is hidden: Qt only puts it beside the window, where the Tab key and screen readers
+// still find it.
 class DockTabs : public QObject {
     Q_OBJECT
 
@@ -25,6 +26,7 @@ public:
     void settleSoon() { m_settle.start(); } // the tabs come after the layout
 
     void settle();
+    int widthOfTabs(const QDockWidget& dock) const; // that the dock's row of tabs needs, or 0 if it has no tab
     static bool isBehind(const QDockWidget& dock) { return !dock.isHidden() && dock.widget()->isHidden(); }
 
 protected:

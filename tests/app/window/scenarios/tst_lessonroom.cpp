@@ -177,7 +177,7 @@ class LessonRoomTest : public QObject {
             for (const QSize size : {QSize(1366, 768), QSize(1280, 720), QSize(1024, 700)}) {
                 for (const char* workspace : {"learn", "faults"}) {
                     if (testclass::triesEverySeed()
-                        || (testclass::triesFewSeeds() ? QList{9} : QList{0, 9, 16}).contains(row++))
+                        || (testclass::triesFewSeeds() ? QList{9} : QList{0, 9, 11, 16}).contains(row++))
                         QTest::addRow("%s %d %s", language, size.width(), workspace)
                             << size << QByteArray(language) << "view.workspace." + QString(workspace);
                 }
