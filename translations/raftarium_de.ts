@@ -15509,10 +15509,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Client</translation>
     </message>
     <message>
-        <source>New</source>
-        <translation>Neu</translation>
-    </message>
-    <message>
         <source>session %1 has expired</source>
         <translation>Sitzung %1 ist abgelaufen</translation>
     </message>

@@ -15474,10 +15474,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>New</source>
-        <translation>新建</translation>
-    </message>
-    <message>
         <source>session %1 has expired</source>
         <translation>会话 %1 已过期</translation>
     </message>

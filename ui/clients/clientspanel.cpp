@@ -62,7 +62,7 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     , m_themes(themes)
     , m_model(themes.theme())
     , m_clients(new NarrowBox(this))
-    , m_add(new QPushButton(this))
+    , m_add(new QToolButton(this))
     , m_node(new NarrowBox(this))
     , m_inSession(new QCheckBox(this))
     , m_retriesTitle(new QLabel(this))
@@ -83,7 +83,7 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     makeRows();
     connect(m_showOptions, &QToolButton::clicked, this, &ClientsPanel::showOptions);
     connect(m_clients, &QComboBox::activated, this, [this](int at) { showClient(m_clients->itemData(at).toString()); });
-    connect(m_add, &QPushButton::clicked, this, &ClientsPanel::addClient);
+    connect(m_add, &QToolButton::clicked, this, &ClientsPanel::addClient);
     connect(m_node, &QComboBox::activated, this, &ClientsPanel::configure);
     connect(m_inSession, &QCheckBox::toggled, this, &ClientsPanel::configure);
     connect(m_retries, &QSpinBox::valueChanged, this, &ClientsPanel::configure);
@@ -168,6 +168,8 @@ void ClientsPanel::makeRows()
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
     layout->addWidget(m_list, 1);
     row({{m_sums, 1}, {m_retry, 0}});
+    m_add->setIcon(themedIcon(QStringLiteral("plus"), m_themes));
+    setKind(m_add, "quiet");
     m_showOptions->setIcon(themedIcon(QStringLiteral("adjustments"), m_themes));
     setKind(m_showOptions, "quiet");
     setKind(m_options, "popover");
@@ -410,7 +412,7 @@ void ClientsPanel::retranslate()
     m_list->setAccessibleName(tr("This client's requests"));
     m_showOptions->setToolTip(tr("Session and retries"));
     m_showOptions->setAccessibleName(m_showOptions->toolTip());
-    m_add->setText(tr("New"));
+    m_add->setAccessibleName(tr("Add a client"));
     m_add->setToolTip(tr("Add a client"));
     m_limitTitle->setText(tr("Session limit"));
     m_limit->setAccessibleName(tr("Session limit"));

@@ -64,7 +64,7 @@ private:
     std::optional<raft::trace::ClientSettings> m_shown; // as the boxes show them, unless the person has changed one since
     std::vector<raft::NodeId> m_nodes;
     QComboBox* m_clients;
-    QPushButton* m_add;
+    QToolButton* m_add;
     QComboBox* m_node;
     QCheckBox* m_inSession;
     QLabel* m_retriesTitle;
