@@ -73,6 +73,13 @@ inline bool hasCoverAt(const QWidget& window, QPoint place)
     return top != nullptr && top->objectName() == u"viewpointCover";
 }
 
+// The field of Go to index opens over the logs like a popup, and closes when it loses the focus.
+inline bool floatsOverLogs(const QWidget& widget)
+{
+    return qobject_cast<const QLineEdit*>(&widget) != nullptr
+        && qobject_cast<const ui::LogsView*>(widget.parentWidget()) != nullptr;
+}
+
 inline QStringList illegibleTextIn(QWidget& window)
 {
     QStringList problems;
@@ -93,6 +100,8 @@ inline QStringList illegibleTextIn(QWidget& window)
                 problems << name + " is cut off at its side";
             if (ink.height() + 1 < text.ink.height() && !scrolls(widget, Qt::Vertical))
                 problems << name + " is cut off above or below";
+            if (floatsOverLogs(*widget))
+                continue;
             for (const auto& [other, itsPlace] : seen) {
                 if (place.intersects(itsPlace)
                     && (other != name || place != itsPlace)) // Selected text is drawn twice.
