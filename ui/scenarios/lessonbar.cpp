@@ -2,6 +2,7 @@
 #include "ui/scenarios/lessonbar.h"
 
 #include "ui/theme/elidedlabel.h"
+#include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -71,6 +72,12 @@ void LessonBar::setTitle(const QString& title, const QString& note)
 void LessonBar::setBody(QWidget* body)
 {
     m_rows->insertWidget(2, body, 1);
+}
+
+void LessonBar::letButtonsScroll()
+{
+    m_rows->removeWidget(m_buttons);
+    m_rows->addWidget(new FittingArea(m_buttons, this));
 }
 
 QPushButton* LessonBar::addButton(std::function<QString()> text, std::function<void()> clicked)

@@ -31,6 +31,7 @@ public:
 
     void setTitle(const QString& title, const QString& note);
     void setBody(QWidget* body);
+    void letButtonsScroll(); // for more buttons than a low panel has room for
     QPushButton* addButton(std::function<QString()> text, std::function<void()> clicked);
     void moveToHead(QPushButton* button);
     void retranslate(); // It asks each button for its text again.

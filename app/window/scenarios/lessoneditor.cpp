@@ -34,6 +34,10 @@ LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     context.task.addWidget(m_panel);
     m_panel->setObjectName(QStringLiteral("lessonEditor"));
     m_panel->setBody(m_list);
+    m_panel->letButtonsScroll();
+    // The list gives way first.
+    m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_list->setMinimumHeight(m_list->fontMetrics().lineSpacing() * 3);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setWordWrap(true);
     m_list->setFocusPolicy(Qt::TabFocus);
