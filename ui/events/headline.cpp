@@ -236,7 +236,7 @@ std::uint64_t Headline::chosenEvent()
     return chosen != 0 && found <= m_chosenAt ? chosen : captionFor(found, last, *m_session.trace());
 }
 
-// Only a command or a violation cuts a sentence short, and nothing cuts short or displaces a commit of the user's entry.
+// Only a command or a violation cuts a sentence short, and no event cuts short or displaces a commit of the user's entry.
 std::uint64_t Headline::pacedEvent(std::uint64_t newest)
 {
     const std::uint64_t now = m_session.state().n;

@@ -47,8 +47,10 @@ private Q_SLOTS:
         inOneFrame({appendBy("you", "set x 1"), appendBy("you", "set x 2"), appendBy("other", "set x 3")});
         const QString told = headline.sentence();
         QVERIFY2(told.contains(QRegularExpression("^S. commits entries 2 to 3:")), qPrintable(told));
-        inOneFrame({command::KillLeader{}});
+        inOneFrame({command::TakeSnapshot{NodeId("leader")}});
         QCOMPARE(headline.sentence(), told);
+        inOneFrame({command::KillLeader{}});
+        QTRY_VERIFY(headline.sentence().startsWith("No commits for")); // Only an outage takes their place.
     }
 
     // An alert bears the name of the widget that raises it.
