@@ -144,7 +144,7 @@ void AnswerCheck::on(NodeIndex place, const trace::PacketSent& sent)
         return;
     if (const auto* reply = std::get_if<EntriesAccepted>(&sent.msg);
         reply != nullptr && nodeAt(place).open > 0) {
-        m_replies.emplace(sent.id, Reply{place, reply->term, m_world.n});
+        m_replies.emplace(sent.id, Reply{place, reply->term, nodeAt(place).heardEvent});
     } else if (const auto* forward = std::get_if<Forward>(&sent.msg);
                forward != nullptr && !forward->entries.empty()) {
         nodeAt(place).forwardEvent = m_world.n;
@@ -171,6 +171,11 @@ void AnswerCheck::on(NodeIndex place, const trace::PacketSent& sent)
 
 void AnswerCheck::on(NodeIndex place, const trace::PacketDelivered& delivered)
 {
+    if (nodeAt(place).open > 0) {
+        const NodeIndex sender = m_world.place(delivered.from);
+        if (m_world.nodes[sender].role == Role::Leader)
+            nodeAt(place).heardEvent = m_world.n;
+    }
     const NodeMirror& receiver = m_world.nodes[place];
     const bool leads = receiver.role == Role::Leader;
     if (const auto reply = m_replies.find(delivered.id); reply != m_replies.end()) {
@@ -198,6 +203,9 @@ void AnswerCheck::on(NodeIndex place, const trace::TimerFired& fired)
 void AnswerCheck::noteContact(NodeIndex place, std::uint64_t event)
 {
     Node& node = nodeAt(place);
+    // A disk that has hung releases many replies at once, perhaps long after the node has lost its leader.
+    if (!node.contacts.empty() && node.contacts.back() == event)
+        return;
     node.contacts.push_back(event);
     if (node.contacts.size() > contactsNeeded(node.maxOpen))
         node.contacts.pop_front();

@@ -33,8 +33,9 @@ private:
         Moment changed;                    // its term, the term of its applied entries, or a transfer
         Term appliedTerm;
         std::uint64_t snapshotEvent = 0, forwardEvent = 0;
+        std::uint64_t heardEvent = 0; // It last got a packet from a leader.
         bool isTransferring = false;
-        std::deque<std::uint64_t> contacts; // the events at which it sent the replies that its leader got
+        std::deque<std::uint64_t> contacts; // `heardEvent` as of each reply that its leader got
     };
     struct Reply {
         NodeIndex from = noNode;

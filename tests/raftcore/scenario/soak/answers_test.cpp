@@ -306,6 +306,23 @@ private Q_SLOTS:
         QCOMPARE(tallyOf(asIfNew).violations, "answer-withheld ");
     }
 
+    // The node hears no leader while the write waits, but its disk releases many old replies meanwhile.
+    void oldRepliesDoNotShowThatANodeReachesItsLeader()
+    {
+        LabOptions options = ledByFirst(RuleSet::Production);
+        options.maxInflightMessages = 32; // so that so many replies can wait
+        trace::fault::PacketRule drop;
+        drop.types = {"forward"};
+        addStream(options, third, 30, 100, 1'000);
+        options.schedule.push_back(at(500, command::Inflict{trace::fault::StallDisk{second}, 1'500ms}));
+        options.schedule.push_back(inflictAt(1'000, trace::fault::Cut{{}, {second}}));
+        options.schedule.push_back(inflictAt(1'000, drop));
+        options.schedule.push_back(at(1'010, command::AppendCommand{second, "you", {"set x 1"}, {}, {}}));
+        const Tally tally = play(options, 5s);
+        QVERIFY(tally.rejections.contains("timed-out"));
+        QCOMPARE(tally.violations, "");
+    }
+
     // A file may lack the node of any event.
     void theMonitorJudgesEventsWithoutANode()
     {
