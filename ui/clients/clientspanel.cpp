@@ -412,8 +412,8 @@ void ClientsPanel::retranslate()
     m_list->setAccessibleName(tr("This client's requests"));
     m_showOptions->setToolTip(tr("Session and retries"));
     m_showOptions->setAccessibleName(m_showOptions->toolTip());
-    m_add->setAccessibleName(tr("Add a client"));
     m_add->setToolTip(tr("Add a client"));
+    m_add->setAccessibleName(m_add->toolTip());
     m_limitTitle->setText(tr("Session limit"));
     m_limit->setAccessibleName(tr("Session limit"));
     m_limit->setToolTip(tr("The maximum number of sessions in the cluster. If this client opens one too many, the least recently used session expires."));

@@ -26,7 +26,8 @@ public:
     void settleSoon() { m_settle.start(); } // the tabs come after the layout
 
     void settle();
-    int widthOfTabs(const QDockWidget& dock) const; // that the dock's row of tabs needs, or 0 if it has no tab
+    // The width of the dock's row of tabs at their usual spacing, or 0 if the dock has no tab.
+    int widthOfTabs(const QDockWidget& dock) const;
     static bool isBehind(const QDockWidget& dock) { return !dock.isHidden() && dock.widget()->isHidden(); }
 
 protected:

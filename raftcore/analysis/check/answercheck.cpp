@@ -180,7 +180,7 @@ void AnswerCheck::on(NodeIndex place, const trace::PacketDelivered& delivered)
     const bool leads = receiver.role == Role::Leader;
     if (const auto reply = m_replies.find(delivered.id); reply != m_replies.end()) {
         if (leads && reply->second.term == receiver.term)
-            noteContact(reply->second.from, reply->second.event);
+            noteContact(reply->second.from, reply->second.heardEvent);
         m_replies.erase(reply);
     } else if (const auto key = m_forwards.find({delivered.id.number, 0}); key != m_forwards.end() && leads) {
         Append& append = m_open.at(key->second);

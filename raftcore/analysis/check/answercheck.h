@@ -40,7 +40,7 @@ private:
     struct Reply {
         NodeIndex from = noNode;
         Term term;
-        std::uint64_t event = 0;
+        std::uint64_t heardEvent = 0; // of its sender
     };
 
     [[nodiscard]] Moment now() const { return {m_world.n, m_world.t}; }

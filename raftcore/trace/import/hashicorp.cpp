@@ -31,10 +31,9 @@ bool isHashicorp(const Lines& lines)
     static const auto role = expression(R"((?i)entering \w+ state)");
     // An excerpt may show nothing but the end of a leadership.
     static const auto stepDown = expression(
-        "(?i)raft: (?:(?:failed to contact quorum of nodes|new leader elected), stepping down|removed "
-        "ourself, |"
-        "starting leadership transfer|lost leadership during transfer|peer .*has newer term, stopping "
-        "replication)|"
+        "(?i)raft: (?:(?:failed to contact quorum of nodes|new leader elected), stepping down|"
+        "removed ourself, |starting leadership transfer|lost leadership during transfer|"
+        "peer .*has newer term, stopping replication)|"
         "(?:consul|nomad|server): (?:cluster leadership lost|successfully transferred leadership)");
     return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
         if (mentions(line, "Node at ") || mentions(line, "\"@message\""))

@@ -310,7 +310,7 @@ private Q_SLOTS:
     void oldRepliesDoNotShowThatANodeReachesItsLeader()
     {
         LabOptions options = ledByFirst(RuleSet::Production);
-        options.maxInflightMessages = 32; // so that so many replies can wait
+        options.maxInflightMessages = 32; // The monitor needs ten replies, and the default allows eight.
         trace::fault::PacketRule drop;
         drop.types = {"forward"};
         addStream(options, third, 30, 100, 1'000);
