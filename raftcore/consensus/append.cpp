@@ -26,6 +26,17 @@ Index firstOfTermAt(const Log& log, Index index)
     return low;
 }
 
+// Whether the request names an entry at whose index `log` has one of another term.
+bool contradicts(const AppendEntries& request, const Log& log)
+{
+    Index index = request.prevLogIndex;
+    const auto differs = [&](Term term) { return log.termAt(index).value_or(term) != term; };
+    return differs(request.prevLogTerm) || std::ranges::any_of(request.entries, [&](const EntryPtr& entry) {
+               index = index.next();
+               return differs(entry->term);
+           });
+}
+
 } // namespace
 
 // Figure 2, AppendEntries RPC, receiver implementation.
@@ -47,7 +58,7 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     }
 
     const std::optional<Term> ownTerm = m_log.termAt(request.prevLogIndex);
-    if (const Index guarded = lastGuarded(request.term); skips(request, guarded)) {
+    if (const Index guarded = lastGuarded(request.term, contradicts(request, m_log)); skips(request, guarded)) {
         // What is committed is known to match: nothing of it is looked at again, let alone touched.
         acceptEntries(step, from, request, guarded);
     } else if (ownTerm != request.prevLogTerm && mustMatch(request)) {
@@ -63,13 +74,14 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
 // such guard. If the user has tampered with the rules, the guard would be a second change that hides the harm of the first.
 // So the node then overwrites like the paper's follower, which neither lowers commitIndex nor applies an index twice.
 // Only the entries in its snapshot are out of reach.
-Index Raft::lastGuarded(Term leaderTerm) const
+Index Raft::lastGuarded(Term leaderTerm, bool isContradicted) const
 {
     const Index committed = std::min(m_commitIndex, m_log.lastIndex());
     if (!m_options.rules.isTamperedWith() || m_options.has(OldBehavior::KeepsCommitted))
         return committed;
-    // The shortcut stays where its reply is true: this leader has made that entry, so it has all before it too.
-    if (m_options.rules.isOn(Rule::Shortcuts) && m_log.termAt(committed) == leaderTerm)
+    // The shortcut stays if this leader has made that entry, and so has all before it too. The entry's term says so,
+    // unless the message contradicts the log: tampered rules can give a term two leaders.
+    if (m_options.rules.isOn(Rule::Shortcuts) && m_log.termAt(committed) == leaderTerm && !isContradicted)
         return committed;
     return std::max(m_log.baseIndex(), m_snapshot ? m_snapshot->index : Index());
 }
@@ -144,7 +156,8 @@ void Raft::refuseEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.3: an old, shorter request may arrive after a newer one: only a real conflict removes anything.
 void Raft::takeEntries(Step& step, const NodeId& from, const AppendEntries& request)
 {
-    RAFT_ASSERT(request.prevLogIndex >= lastGuarded(request.term) || !m_options.rules.isOn(Rule::Shortcuts));
+    RAFT_ASSERT(request.prevLogIndex >= lastGuarded(request.term, contradicts(request, m_log))
+                || !m_options.rules.isOn(Rule::Shortcuts));
     Index index = request.prevLogIndex;
     if (!request.entries.empty() && !m_options.rules.isOn(Rule::TruncateOnConflictOnly))
         truncate(step, index.next(), why::Conflict{from, index.next(), m_log.lastTerm(), request.term});

@@ -500,7 +500,7 @@ private:
     void appendNoOp(Step& step);
     bool appendsNoOpOnDemand() const;
     void demandNoOp(Step& step);
-    Index lastGuarded(Term leaderTerm) const;
+    Index lastGuarded(Term leaderTerm, bool isContradicted) const;
     bool skips(const AppendEntries& request, Index guarded) const;
 
     // replication.cpp: a leader's side of §5.3

@@ -10,6 +10,12 @@ namespace raft {
 
 namespace {
 constexpr std::uint64_t bytesPerEntry = 128; // beside its data, roughly
+
+// Whether `log` has an entry of another term where the snapshot ends.
+bool contradicts(const InstallSnapshot& chunk, const Log& log)
+{
+    return log.termAt(chunk.lastIncludedIndex).value_or(chunk.lastIncludedTerm) != chunk.lastIncludedTerm;
+}
 }
 
 // ---------------------------------------------------------------- taking one, §7
@@ -325,7 +331,7 @@ void Raft::installSnapshot(Step& step, const NodeId& from, const InstallSnapshot
     if (chunk.lastIncludedIndex > m_commitIndex && isInLog)
         advanceCommit(step, chunk.lastIncludedIndex,
                       why::LeaderCommit{from, chunk.lastIncludedIndex, chunk.lastIncludedIndex});
-    if (chunk.lastIncludedIndex > lastGuarded(chunk.term) && !isInLog) {
+    if (chunk.lastIncludedIndex > lastGuarded(chunk.term, contradicts(chunk, m_log)) && !isInLog) {
         SnapshotPtr whole = takeChunk(step, from, chunk) ? takeWholeSnapshot(step, from, chunk) : nullptr;
         if (!whole)
             return;
@@ -351,7 +357,7 @@ bool Raft::isChunkSound(Step& step, const NodeId& from, const InstallSnapshot& c
 void Raft::acknowledgeSnapshot(Step& step, const NodeId& from, const InstallSnapshot& chunk)
 {
     persist(step);
-    const Index match = std::max(chunk.lastIncludedIndex, lastGuarded(chunk.term));
+    const Index match = std::max(chunk.lastIncludedIndex, lastGuarded(chunk.term, contradicts(chunk, m_log)));
     const WriteToken token = promisedLog(match);
     if (!m_durability.isDurable(token))
         reply(step, from, SnapshotReceived{m_currentTerm, chunk.lastIncludedIndex, chunk.lastIncludedTerm, chunk.total, chunk.round});

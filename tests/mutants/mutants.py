@@ -117,7 +117,7 @@ MUTANTS = [
     ("a joint configuration forgets the old half", C + "membership.cpp",
      "        next.outgoing = configuration().voters;\n", "        next.outgoing = next.voters;\n"),
     ("a snapshot is installed over a longer log", C + "snapshots.cpp",
-     "    if (chunk.lastIncludedIndex > lastGuarded(chunk.term) && !isInLog) {", "    if (chunk.lastIncludedIndex.next() > lastGuarded(chunk.term)) {"),
+     "    if (chunk.lastIncludedIndex > lastGuarded(chunk.term, contradicts(chunk, m_log)) && !isInLog) {", "    if (chunk.lastIncludedIndex.next() > lastGuarded(chunk.term, contradicts(chunk, m_log))) {"),
     ("a damaged snapshot is installed", C + "snapshots.cpp",
      "    const bool isDamaged = isWhole && partial.crc != partial.head.crc;", "    const bool isDamaged = isWhole && partial.crc != partial.head.crc && partial.data.empty();"),
     ("a snapshot is told to be there before it is", C + "snapshots.cpp",

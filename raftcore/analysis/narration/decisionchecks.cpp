@@ -364,7 +364,8 @@ private:
             >= m_step.lastGuarded) // Only the shortcut skips entries that are not guarded.
             return m_step.rules.isOn(Rule::Shortcuts)
                 && m_node.log.termAt(std::min(m_node.commitIndex, m_node.log.lastIndex())) == request.term
-                && request.prevLogIndex < m_node.log.lastIndex();
+                && request.prevLogIndex < m_node.log.lastIndex()
+                && m_node.log.termAt(request.prevLogIndex) == request.prevLogTerm;
         Index index = request.prevLogIndex;
         const auto isInLog = [&](const raft::EntryPtr& entry) {
             index = index.next();

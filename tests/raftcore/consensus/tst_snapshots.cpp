@@ -313,6 +313,23 @@ private Q_SLOTS:
         QCOMPARE(cluster.member(S(3)).applied.size(), cluster.member(S(1)).applied.size());
         QVERIFY2(!invariants.isBroken(), invariants.breach().c_str());
     }
+
+    // S3 and S2 both lead term 2. The follower has committed S3's entries, which does not make them S2's.
+    void theShortcutHidesNoConflictWithASecondLeaderOfTheTerm()
+    {
+        const auto after = [](const RaftMessage& message) {
+            RaftOptions options;
+            options.rules.set(Rule::Votes1, true);
+            Machine machine(3, {}, std::move(options));
+            machine.receive(3, append(2, 3, 0, 0, {1, 2, 2}, 3));
+            machine.receive(2, message);
+            return machine;
+        };
+        QCOMPARE(after(append(2, 2, 1, 1, {}, 0)).sent<EntriesAccepted>().at(0).second.matchIndex.value(), 3U);
+        QCOMPARE(after(append(2, 2, 2, 1, {}, 0)).sent<EntriesRejected>().size(), 1U);
+        QCOMPARE(termsOf(after(append(2, 2, 1, 1, {1}, 0))->log()), (std::vector<std::uint64_t>{1, 1}));
+        QCOMPARE(after(wholeOf(*snapshotBehind({1, 1}), 2)).only<RestoreSnapshot>().size(), 1U);
+    }
 };
 
 RAFTARIUM_TEST(TestSnapshots, QCoreApplication)
