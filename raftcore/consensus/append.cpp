@@ -26,10 +26,12 @@ Index firstOfTermAt(const Log& log, Index index)
     return low;
 }
 
-// Whether the request names an entry at whose index `log` has one of another term.
-bool contradicts(const AppendEntries& request, const Log& log)
+// Whether the request begins below `commitIndex`, and names an entry at whose index `log` has one of another term.
+bool contradicts(const AppendEntries& request, const Log& log, Index commitIndex)
 {
     Index index = request.prevLogIndex;
+    if (index >= commitIndex)
+        return false;
     const auto differs = [&](Term term) { return log.termAt(index).value_or(term) != term; };
     return differs(request.prevLogTerm) || std::ranges::any_of(request.entries, [&](const EntryPtr& entry) {
                index = index.next();
@@ -58,7 +60,8 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     }
 
     const std::optional<Term> ownTerm = m_log.termAt(request.prevLogIndex);
-    if (const Index guarded = lastGuarded(request.term, contradicts(request, m_log)); skips(request, guarded)) {
+    const Index guarded = lastGuarded(request.term, contradicts(request, m_log, m_commitIndex));
+    if (skips(request, guarded)) {
         // What is committed is known to match: nothing of it is looked at again, let alone touched.
         acceptEntries(step, from, request, guarded);
     } else if (ownTerm != request.prevLogTerm && mustMatch(request)) {
@@ -156,7 +159,7 @@ void Raft::refuseEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.3: an old, shorter request may arrive after a newer one: only a real conflict removes anything.
 void Raft::takeEntries(Step& step, const NodeId& from, const AppendEntries& request)
 {
-    RAFT_ASSERT(request.prevLogIndex >= lastGuarded(request.term, contradicts(request, m_log))
+    RAFT_ASSERT(request.prevLogIndex >= lastGuarded(request.term, contradicts(request, m_log, m_commitIndex))
                 || !m_options.rules.isOn(Rule::Shortcuts));
     Index index = request.prevLogIndex;
     if (!request.entries.empty() && !m_options.rules.isOn(Rule::TruncateOnConflictOnly))
