@@ -23,6 +23,11 @@ bool closeDescriptor(int descriptor);
 std::optional<std::array<int, 2>> makePipe();
 
 bool isReadable(const std::string& path);
+// Whether the file belongs to this process's user, and gives nobody else a right. Windows always says yes.
+bool isPrivate(int descriptor);
+// Takes a shared lock on these bytes, which lasts until this descriptor is closed. An ordinary POSIX lock ends when the
+// process closes any descriptor of the file. It does nothing on Windows, whose locks all last, or where the kernel lacks it.
+void holdSharedLock(int descriptor, std::int64_t offset, std::int64_t length);
 std::uint64_t regularFileSize(int descriptor); // 0 for anything else
 std::uint64_t positionIn(int descriptor);      // of a regular file
 bool writeAll(int descriptor, std::string_view bytes);

@@ -21,6 +21,7 @@ raftarium_library(raftcore_storage
     sqlitefile.cpp sqlitefile.h
     statement.cpp statement.h
     volume.cpp volume.h
+    walguard.cpp walguard.h
     witness.cpp witness.h
   LINK raftcore_consensus raftcore_files Qt6::Core
   PRIVATE_LINK SQLite3::SQLite3 ZLIB::ZLIB)

@@ -60,19 +60,28 @@ Result<Inspected> inspectUntouched(const QString& database, const QString& besid
     return message::renamed(found.error(), copy, database);
 }
 
-// Only the witness can tell whether a write-ahead log is whole.
-enum class Writes : std::uint8_t { All, Unknown, Missing };
-
-Writes writesOf(const QString& database, const Inspected& found)
+// A node that recovers marks its database as a backup is marked. But no node has run on a backup, so it has no
+// write-ahead log, unless 0.5.0 has made it.
+bool isBackup(const QString& database, const Inspected& found)
 {
-    Witness::Claim claim;
-    if (found.meta.rejoining && !found.isMarkedOpen) // It is a backup, and a witness beside it is another's.
-        return Writes::All;
-    if (Witness(database).read(claim) == Witness::State::Valid && claim.diskId == found.meta.disk)
-        return claim.writes > found.state.writes ? Writes::Missing : Writes::All;
-    if (QFileInfo(walOf(database)).size() > 0)
-        return Writes::Unknown;
-    return found.isMarkedOpen ? Writes::Missing : Writes::All;
+    if (!found.meta.rejoining || found.isMarkedOpen)
+        return false;
+    constexpr qint64 writeVersionAt = 18; // in SQLite's header; it is 2 with a write-ahead log
+    QFile file(database);
+    if (file.open(QIODevice::ReadOnly) && file.seek(writeVersionAt) && file.read(1) != "\2")
+        return true;
+    SqliteConnection connection(database);
+    return connection.open(SqliteConnection::Access::Alone)
+        && Statement(connection, "SELECT 1 FROM meta WHERE key = 'program' AND value = 'Raftarium 0.5.0'")
+               .next();
+}
+
+// Only the witness can tell whether a write-ahead log is whole.
+bool hasAllWrites(const QString& database, const Inspected& found)
+{
+    if (const std::optional<std::uint64_t> writes = Witness(database).writesOf(found.meta.disk))
+        return *writes <= found.state.writes;
+    return !found.isMarkedOpen && QFileInfo(walOf(database)).size() == 0;
 }
 
 Result<Ok> checkSource(const QString& from)
@@ -107,10 +116,10 @@ Result<Inspected> readSource(const QString& from, const QString& to)
     return found;
 }
 
-Result<Ok> writeCopy(const QString& to, QFileDevice::Permissions permissions, const Inspected& contents)
+Result<Ok> writeCopy(const QString& to, const Inspected& contents)
 {
     const Log& log = contents.log;
-    return makeCopy(to, permissions, contents.meta, [&](DatabaseWriter& writer, schema::State& state) {
+    return makeCopy(to, contents.meta, [&](DatabaseWriter& writer, schema::State& state) {
         state = contents.state;
         auto done = writer.insert(log.firstIndex(), log.slice(log.firstIndex(), log.lastIndex()));
         if (done && contents.snapshot)
@@ -133,7 +142,7 @@ Result<Index> backUp(const QString& database, const QString& to, const EditNotes
         return found.error();
     found->meta.rejoining = true;
     found->notes = editNotes(found->notes);
-    if (const auto made = writeCopy(to, QFile::permissions(database), *found); !made)
+    if (const auto made = writeCopy(to, *found); !made)
         return made.error();
     return found->log.lastIndex();
 }
@@ -175,16 +184,15 @@ Result<Ok> restore(const QString& from, const QString& to, bool acceptsLoss, con
     const auto found = readSource(from, to);
     if (!found)
         return found.error();
-    const Writes writes = writesOf(from, *found);
-    if (writes == Writes::Missing && !acceptsLoss)
+    const bool mustBeWhole = !acceptsLoss && !isBackup(from, *found);
+    if (mustBeWhole && !hasAllWrites(from, *found))
         return message::sourceIncomplete(from, walOf(from), Witness(from).path());
     if (found->log.lastIndex().isZero())
         return message::cannotRestore(from, QCoreApplication::translate("raft::storage", "it holds no data"));
-    const auto converted = convert(*found, writes == Writes::All);
+    const auto converted = convert(*found, mustBeWhole);
     if (!converted)
         return message::cannotRestore(from, QString::fromStdString(converted.error().message));
-    return writeCopy(to, QFile::permissions(from) | QFileDevice::ReadOwner | QFileDevice::WriteOwner,
-                     *converted);
+    return writeCopy(to, *converted);
 }
 
 } // namespace raft::storage

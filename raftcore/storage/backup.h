@@ -18,8 +18,8 @@ bool hasForeignWal(const QString& database, const Result<Inspected>& together, b
 
 // Reads `from`, a backup or a stopped node's database, and makes the database `to` of what `convert` makes of it.
 // No file of the source changes, and `to` is made whole or not at all.
-// `acceptsLoss`: the source may lack writes that were in its write-ahead log. `isWhole`: it is known to lack none.
-using Convert = std::function<Result<Inspected>(const Inspected&, bool isWhole)>;
+// Unless `acceptsLoss`, a node's database must show that it lacks no write, and `convert` is asked to check that too.
+using Convert = std::function<Result<Inspected>(const Inspected&, bool mustBeWhole)>;
 Result<Ok> restore(const QString& from, const QString& to, bool acceptsLoss, const Convert& convert);
 
 } // namespace raft::storage

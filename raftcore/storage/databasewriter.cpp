@@ -212,10 +212,12 @@ Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const Fill
 
 } // namespace
 
-Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
+Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool isPrivate)
 {
     const QString unnamed = temporaryNameFor(path);
-    auto made = makeUnnamed(unnamed, meta, fill, true);
+    auto made = isPrivate ? createPrivate(unnamed) : Ok{};
+    if (made)
+        made = makeUnnamed(unnamed, meta, fill, true);
     if (made)
         made = moveDurably(unnamed, path);
     if (made)
@@ -224,23 +226,19 @@ Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const Fil
     return message::renamed(made.error(), unnamed, path);
 }
 
-Result<Ok> makeCopy(const QString& path, QFileDevice::Permissions permissions, const schema::Meta& meta, const FillDatabase& fill)
+Result<Ok> makeCopy(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
 {
     const QString unnamed = temporaryNameFor(path);
-    QFile file(unnamed);
-    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly, QFileDevice::ReadOwner | QFileDevice::WriteOwner))
-        return message::cannotWrite(path, message::systemReason(file));
-    file.close();
-    auto made = makeUnnamed(unnamed, meta, fill, false);
-    if (made) {
-        file.setPermissions(permissions); // Some file systems have none.
+    auto made = createPrivate(unnamed);
+    if (made)
+        made = makeUnnamed(unnamed, meta, fill, false);
+    if (made)
         made = syncPath(unnamed);
-    }
     if (made && !platform::moveToFreeName(unnamed.toStdString(), path.toStdString()))
         made = message::cannotWrite(path, message::systemReason(errno));
     if (made)
         return syncPath(QFileInfo(path).path());
-    file.remove();
+    QFile::remove(unnamed);
     return message::renamed(made.error(), unnamed, path);
 }
 

@@ -4,8 +4,6 @@
 #include "raftcore/storage/schema.h"
 #include "raftcore/storage/statement.h"
 
-#include <QFileDevice>
-
 #include <span>
 
 namespace raft::storage {
@@ -39,8 +37,8 @@ private:
 // Makes a node's file, with tables and identity, at `path`: all of it or nothing, even if power fails meanwhile.
 // `fill` may add to the log before the state is written and changes the state to match.
 using FillDatabase = std::function<Result<Ok>(DatabaseWriter&, schema::State&)>;
-Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill = {});
-// The same, but it fails if `path` exists. SQLite makes no other file beside the copy until a node starts on it.
-Result<Ok> makeCopy(const QString& path, QFileDevice::Permissions permissions, const schema::Meta& meta, const FillDatabase& fill);
+Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill = {}, bool isPrivate = false);
+// The same, but it is private, and fails if `path` exists. SQLite makes no other file beside the copy until a node starts on it.
+Result<Ok> makeCopy(const QString& path, const schema::Meta& meta, const FillDatabase& fill);
 
 } // namespace raft::storage

@@ -29,6 +29,19 @@ Result<Ok> moveDurably(const QString& from, const QString& to)
     return syncPath(QFileInfo(to).path());
 }
 
+Result<Ok> createPrivate(const QString& path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly, QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+        return message::cannotWrite(path, message::systemReason(file));
+    return Ok{};
+}
+
+void makePrivate(const QString& path)
+{
+    QFile::setPermissions(path, QFile::permissions(path) & (QFileDevice::ReadOwner | QFileDevice::WriteOwner));
+}
+
 std::optional<QString> tryToCopy(const QString& from, const QString& to)
 {
     QFile file(from);

@@ -16,6 +16,10 @@ Result<Ok> moveDurably(const QString& from,
 QString newRandomId();                     // 16 hex digits from the system's generator
 QString temporaryNameFor(const QString& path); // in the same directory; it is random, so it is nobody else's
 
+// A private file can be read and written by its owner alone.
+Result<Ok> createPrivate(const QString& path); // an empty one; it fails if the name is taken
+void makePrivate(const QString& path);         // if it exists, and its file system has permissions
+
 // Returns why it has failed, if it has. QFile::copy() alone reports success when the end of the copy finds no room.
 std::optional<QString> tryToCopy(const QString& from, const QString& to);
 

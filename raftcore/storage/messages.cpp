@@ -126,8 +126,8 @@ Error databaseMissing(const QString& path, const QString& left)
 Error movedAlone(const QString& path, const QString& witness)
 {
     return error(QCoreApplication::translate("raft::storage",
-                                             "%1 may lack its newest writes: it was not closed, and %2 and %3 are "
-                                             "missing. If you moved it, move them too. %4")
+                                             "%1 may lack its newest writes: it was not closed, and %3 is missing or "
+                                             "damaged. If you moved it, move %2 and %3 too. %4")
                      .arg(forPerson(path), forPerson(path + QStringLiteral("-wal")), forPerson(witness), startEmpty()));
 }
 
@@ -148,8 +148,8 @@ Error sourceRuns(const QString& path)
 Error sourceIncomplete(const QString& path, const QString& wal, const QString& witness)
 {
     return error(QCoreApplication::translate("raft::storage",
-                                             "%1 may lack its newest writes, because %2 is missing or damaged. If you have "
-                                             "that file, put it there, together with %3. To restore without it, add the option lostFile.")
+                                             "%1 may lack its newest writes, because %2 or %3 is missing or damaged. If you have "
+                                             "those files, put them there. To restore without them, add the option lostFile.")
                      .arg(forPerson(path), forPerson(wal), forPerson(witness)));
 }
 

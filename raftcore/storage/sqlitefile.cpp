@@ -65,8 +65,8 @@ Result<Contents> SqliteFile::open()
         const bool isCopy = m_options.marksOpen && (found->meta.rejoining || m_options.isRestored);
         if (const auto whole = isCopy ? Ok{} : compareWithWitness(*found, contents.remarks); !whole)
             return whole.error();
-        const bool isAlone = QFileInfo(m_options.path + QStringLiteral("-wal")).size() == 0 && !QFile::exists(m_witness->path());
-        if (found->isMarkedOpen && isAlone) {
+        // Only the witness can tell whether the write-ahead log is whole.
+        if (found->isMarkedOpen && !isCopy && !m_witness->writesOf(found->meta.disk)) {
             if (!m_options.rejoining)
                 return message::movedAlone(m_options.path, m_witness->path());
             found->meta.rejoining = true;
@@ -80,6 +80,8 @@ Result<Contents> SqliteFile::open()
             return counted.error();
         m_witness->open(found->meta.disk);
         m_witness->write(m_state.writes);
+        if (m_options.isPrivate)
+            makeFilesPrivate();
         if (const auto marked = m_options.marksOpen ? markOpen() : Ok{}; !marked)
             return marked.error();
         m_meta = found->meta;
@@ -138,7 +140,7 @@ Result<Ok> SqliteFile::make(bool rejoining)
     return makeDatabase(m_options.path, schema::Meta{m_options.node.toString(), m_options.clusterId, newRandomId().toStdString(), 0, rejoining},
                         [this](DatabaseWriter& writer, schema::State&) {
                             return m_options.notes.empty() ? Ok{} : writer.setNotes(m_options.notes);
-                        });
+                        }, m_options.isPrivate);
 }
 
 Result<Inspected> SqliteFile::inspectReadOnly() const
@@ -204,9 +206,22 @@ Result<Ok> SqliteFile::makeContentsDurable()
     return rewritten ? unlocked : rewritten;
 }
 
-// The mark must be in the database itself, not only in its write-ahead log.
+void SqliteFile::makeFilesPrivate() const
+{
+    const QString database = QFileInfo(m_options.path).canonicalFilePath();
+    for (const QString& file : {database, QString(database + QStringLiteral("-wal")), QString(database + QStringLiteral("-shm")),
+                                QString(m_options.path + QStringLiteral(".lock")), m_witness->path()})
+        makePrivate(file);
+}
+
+// The mark must be in the database itself, not only in its write-ahead log. A marked database needs its witness, also
+// after a power failure.
 Result<Ok> SqliteFile::markOpen()
 {
+    for (const QString& path : {m_witness->path(), QFileInfo(m_options.path).path()}) {
+        if (const auto synced = syncPath(path); !synced)
+            return synced.error();
+    }
     const auto marked = m_connection->execute(QStringLiteral("INSERT OR REPLACE INTO meta VALUES ('open', '1')"));
     if (!marked)
         return marked.error();
@@ -240,6 +255,7 @@ Result<Ok> SqliteFile::openForWriting(int format)
     }
     if (const auto durable = makeContentsDurable(); !durable)
         return durable.error();
+    m_guard = std::make_unique<WalGuard>(m_options.path);
     m_pagesSinceCheckpoint = 0;
     m_writer = std::make_unique<DatabaseWriter>(*m_connection);
     m_slices = std::make_unique<SlicedWriter>(*m_connection, *m_writer, format > schema::formatWithoutLeftovers);
@@ -416,6 +432,7 @@ void SqliteFile::close()
         (void)m_connection->execute(QStringLiteral("DELETE FROM meta WHERE key = 'open'"));
     m_slices.reset();
     m_writer.reset();
+    m_guard.reset();
     m_connection.reset();
     m_witness.reset();
     m_lock.reset();

@@ -5,6 +5,7 @@
 #include "raftcore/storage/disk.h"
 #include "raftcore/storage/filelock.h"
 #include "raftcore/storage/slicedwriter.h"
+#include "raftcore/storage/walguard.h"
 #include "raftcore/storage/witness.h"
 
 #include <memory>
@@ -22,9 +23,10 @@ struct SqliteFileOptions {
     std::string notes = {};        // of a file that has to be made; see Disk::setNotes()
     bool compactsInSlices = false; // writeSlice() deletes compacted entries if there are many
     // The database says whether it was closed, so that it is refused if it was not and has been moved without its
-    // other files. With `rejoining`, the node recovers on it instead.
+    // witness. With `rejoining`, the node recovers on it instead.
     bool marksOpen = false;
     bool isRestored = false; // the file is an older copy, so the node recovers on it
+    bool isPrivate = false;  // its files are for their owner alone, also those that were there
 };
 
 // The file of one node: opened with suspicion, written in whole transactions. Belongs to one thread, the one
@@ -72,6 +74,7 @@ private:
     Result<Ok> transact(const std::function<Result<Ok>()>& change);
     Result<bool> checkpoint();
     Result<Ok> makeContentsDurable();
+    void makeFilesPrivate() const;
     Result<Ok> markOpen();
     Result<Ok> countIncarnation(Inspected& found);
     Result<Ok> carryOver(const Inspected& found);
@@ -81,6 +84,7 @@ private:
     SqliteFileOptions m_options;
     std::unique_ptr<FileLock> m_lock;
     std::unique_ptr<SqliteConnection> m_connection;
+    std::unique_ptr<WalGuard> m_guard;
     std::unique_ptr<DatabaseWriter> m_writer; // after the connection: goes first
     std::unique_ptr<SlicedWriter> m_slices;   // there whenever m_writer is
     std::unique_ptr<Witness> m_witness;

@@ -44,6 +44,12 @@ Witness::State Witness::read(Claim& claim) const
     return text(claim.diskId, claim.writes) == found ? State::Valid : State::Unreadable;
 }
 
+std::optional<std::uint64_t> Witness::writesOf(const std::string& diskId) const
+{
+    Claim claim;
+    return read(claim) == State::Valid && claim.diskId == diskId ? std::optional(claim.writes) : std::nullopt;
+}
+
 void Witness::open(const std::string& diskId)
 {
     m_diskId = diskId;

@@ -46,6 +46,26 @@ bool isReadable(const std::string& path)
     return ::access(path.c_str(), R_OK) == 0;
 }
 
+bool isPrivate(int descriptor)
+{
+    struct stat status = {};
+    return ::fstat(descriptor, &status) == 0 && status.st_uid == ::geteuid()
+        && (status.st_mode & static_cast<mode_t>(S_IRWXG | S_IRWXO)) == 0;
+}
+
+void holdSharedLock([[maybe_unused]] int descriptor, [[maybe_unused]] std::int64_t offset,
+                    [[maybe_unused]] std::int64_t length)
+{
+#ifdef F_OFD_SETLK
+    struct flock lock = {};
+    lock.l_type = F_RDLCK;
+    lock.l_whence = SEEK_SET;
+    lock.l_start = offset;
+    lock.l_len = length;
+    ::fcntl(descriptor, F_OFD_SETLK, &lock);
+#endif
+}
+
 std::uint64_t regularFileSize(int descriptor)
 {
     struct stat status = {};

@@ -49,6 +49,13 @@ bool isReadable(const std::string& path)
     return closeDescriptor(win32::openFile(path, {.flags = FILE_FLAG_BACKUP_SEMANTICS}));
 }
 
+bool isPrivate(int /*descriptor*/)
+{
+    return true; // The folders of a user's profile pass their access rights on.
+}
+
+void holdSharedLock(int /*descriptor*/, std::int64_t /*offset*/, std::int64_t /*length*/) { }
+
 std::uint64_t regularFileSize(int descriptor)
 {
     HANDLE file = win32::handleOf(descriptor);
