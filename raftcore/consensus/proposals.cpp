@@ -59,7 +59,7 @@ std::optional<Why> Raft::reasonToRefuse(const Proposal& proposal, std::size_t by
         return why::LogMoved{proposal.prevLogIndex.value_or(last), proposal.prevLogTerm.value_or(m_log.lastTerm()),
                              last, m_log.lastTerm()};
     }
-    if (bytes > m_options.maxAppendBytes && !m_allowsLargeBatches)
+    if (bytes > m_options.maxAppendBytes && !sendsBulk())
         return why::TooLarge{bytes, m_options.maxAppendBytes};
     // The others may go on committing while the own disk stands still: what waits for it counts too.
     const std::uint64_t waiting = std::max<std::uint64_t>(leader->uncommittedBytes, m_bytesAppended - m_durability.durableBytes());

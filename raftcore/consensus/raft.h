@@ -177,8 +177,8 @@ struct RaftOptions : RaftTuning {
     // majority, behaves as if the others were recovering their disks.
     bool mixesQuorums = false;
     std::array<bool, oldBehaviors.size()> otherOldBehaviors{}; // those without a field above; use has() and set()
-    // While large batches are allowed, a snapshot travels in messages of this size, and so do the entries for a follower
-    // that is far behind. The host must pace their pieces, and repeat the lost ones. 0 = each message fits a datagram.
+    // A snapshot travels in messages of this size, and so do the entries for a follower that is far behind. A batch may
+    // exceed `maxAppendBytes`. The host must split such messages, and repeat lost pieces. 0 = each fits a datagram.
     std::size_t maxBulkBytes = 0;
     // A new member is given up only when it makes no progress, and not after ten rounds (dissertation §4.2.1).
     bool waitsForSlowNewcomers = false;
@@ -245,9 +245,6 @@ public:
     // Empties the log and keeps the term and the vote. The host must know that no entry of this log can be needed for a
     // commit: `source` has shown it a committed entry that this log lacks.
     void discardLog(Time now, const NodeId& source, Effects& out);
-    // For a host that splits a message that exceeds a datagram: a batch may then have more than `maxAppendBytes`.
-    void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
-    bool allowsLargeBatches() const { return m_allowsLargeBatches; }
     // For a host whose snapshots grow with the log: none is due before this much was applied since the last one.
     void setBytesBetweenSnapshots(std::uint64_t bytes) { m_bytesBetweenSnapshots = bytes; }
     // Takes other data for the newest snapshot. The log is not compacted until that is on the disk.
@@ -456,7 +453,7 @@ private:
     bool isTooMuchToKeep(Index after) const;
     const Placed& configurationAsOf(Index index) const;
     bool sendSnapshot(Step& step, Progress& progress); // false when the log serves it
-    bool sendsBulk() const { return m_allowsLargeBatches && m_options.maxBulkBytes > 0; }
+    bool sendsBulk() const { return m_options.maxBulkBytes > 0; }
     std::uint64_t chunkBytes() const;
     bool isAnswering(const Step& step, const Progress& progress) const;
     void beginTransfer(Step& step, Progress& progress);
@@ -535,7 +532,6 @@ private:
     RaftOptions m_options;
     DrawElectionTimeout m_draw;
     SnapshotCheck m_acceptsSnapshot;
-    bool m_allowsLargeBatches = false;
     std::string m_noOpData;
 
     // Figure 2, persistent state

@@ -20,7 +20,8 @@ struct Snapshot {
     std::string data;            // the state machine and the client sessions; any bytes
     std::uint32_t crc = 0;       // CRC-32 of `data`
 
-    static constexpr std::uint64_t maxBytes = std::uint64_t{1} << 30U; // of `data`: more is believed to be forged
+    // `data` can have any size. But a size that is only announced may be false, so no more than this is allocated for it.
+    static constexpr std::uint64_t maxReservedBytes = std::uint64_t{1} << 30U;
 
     friend bool operator==(const Snapshot&, const Snapshot&) = default;
 };

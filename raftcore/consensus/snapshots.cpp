@@ -344,7 +344,7 @@ void Raft::installSnapshot(Step& step, const NodeId& from, const InstallSnapshot
 
 bool Raft::isChunkSound(Step& step, const NodeId& from, const InstallSnapshot& chunk)
 {
-    const bool isWithin = chunk.total <= Snapshot::maxBytes && chunk.offset <= chunk.total
+    const bool isWithin = chunk.offset <= chunk.total
         && chunk.data.length <= chunk.total - chunk.offset && chunk.data.bytes.size() == chunk.data.length;
     const bool isPossible = !chunk.lastIncludedIndex.isZero() && chunk.lastIncludedIndex.value() < Index::limit - 1
         && chunk.lastIncludedTerm <= chunk.term && chunk.configurationIndex <= chunk.lastIncludedIndex;
@@ -399,7 +399,7 @@ bool Raft::takeChunk(Step& step, const NodeId& from, const InstallSnapshot& chun
         m_partial = Partial();
         m_partial->head = chunk;
         m_partial->head.data = SnapshotBytes();
-        m_partial->data.reserve(static_cast<std::size_t>(chunk.total));
+        m_partial->data.reserve(static_cast<std::size_t>(std::min(chunk.total, Snapshot::maxReservedBytes)));
     }
     Partial& partial = *m_partial;
     constexpr std::size_t mostHoles = 4'096;
@@ -408,7 +408,8 @@ bool Raft::takeChunk(Step& step, const NodeId& from, const InstallSnapshot& chun
         return false;
     }
     const std::uint64_t end = chunk.offset + chunk.data.length;
-    if (const std::uint64_t begin = std::max(chunk.offset, partial.whole); begin < end) {
+    const std::uint64_t begin = std::max(chunk.offset, partial.whole);
+    if (begin < end && begin - partial.whole <= Snapshot::maxReservedBytes) {
         if (partial.data.size() < end)
             partial.data.resize(static_cast<std::size_t>(end));
         chunk.data.bytes.copy(partial.data.data() + begin, static_cast<std::size_t>(end - begin),

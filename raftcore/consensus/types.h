@@ -54,13 +54,13 @@ public:
     static constexpr std::size_t maxSize = 15;
 
     constexpr NodeId() = default;
-    // Longer names are not valid ids: parse() refuses them; this constructor is for names known to fit.
+    // A longer name keeps its first 15 bytes, and is not valid.
     constexpr explicit NodeId(std::string_view name)
     {
         const std::size_t n = name.size() < maxSize ? name.size() : maxSize;
         for (std::size_t i = 0; i < n; ++i)
             m_bytes[i] = name[i];
-        m_bytes[maxSize] = static_cast<char>(n);
+        m_bytes[maxSize] = static_cast<char>(name.size() > maxSize ? maxSize | tooLong : n);
     }
     // Appends, since GCC 12 takes a literal + std::to_string() for overlapping memory at -O3.
     static NodeId numbered(std::uint64_t number) { return NodeId(std::string("S").append(std::to_string(number))); }
@@ -77,7 +77,8 @@ public:
     }
 
     constexpr bool isEmpty() const { return size() == 0; }
-    constexpr std::size_t size() const { return static_cast<std::size_t>(m_bytes[maxSize]); }
+    constexpr std::size_t size() const { return static_cast<std::size_t>(m_bytes[maxSize]) & maxSize; }
+    constexpr bool isValid() const { return parse(view()) == *this; } // parse() would have taken its whole name
     constexpr std::string_view view() const { return {m_bytes.data(), size()}; }
     std::string toString() const { return std::string(view()); }
 
@@ -102,6 +103,8 @@ public:
     }
 
 private:
+    static constexpr std::size_t tooLong = maxSize + 1; // a bit beside the size, in the last byte
+
     // The bytes eight at a time, the first one the weightiest: these numbers have the order of the texts.
     using Words = std::array<std::uint64_t, 2>;
     constexpr Words words() const

@@ -8,5 +8,5 @@ raftarium_library(raftcore_node
     addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
     fragments.cpp health.cpp keepalive.cpp loghistory.cpp machinechoice.cpp marks.cpp newcluster.cpp noderecorder.cpp
     operatorlog.cpp peers.cpp peershistories.cpp peersreceiving.cpp raftnode.cpp readerthreads.cpp roster.cpp
-    sendwindow.cpp subscriptions.cpp udpnode.cpp
+    sendwindow.cpp subscriptions.cpp udpnode.cpp userkey.cpp
   LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

@@ -43,6 +43,12 @@ Addresses AddressBook::latest(const Log& log, Index applied) const
     return addresses;
 }
 
+bool AddressBook::wrapsKeyValueStore() const
+{
+    const StateMachine& machine = *m_machine;
+    return typeid(machine) == typeid(KeyValueMachine);
+}
+
 ApplyResult AddressBook::apply(const Entry& entry)
 {
     if (!isAdminEntry(entry))

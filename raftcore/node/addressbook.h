@@ -19,6 +19,7 @@ public:
     static std::string entryFor(const NodeId& id, const UdpAddress& address);
     // Like a configuration, an address takes effect when it is in the log, whether or not it is committed.
     Addresses latest(const Log& log, Index applied) const;
+    bool wrapsKeyValueStore() const; // and no class that is derived from it
     void forgetAddresses() { m_addresses.clear(); }
 
     ApplyResult apply(const Entry& entry) override;

@@ -18,9 +18,9 @@ Administrator::Administrator(Replica& replica, ReplicaHost& host, Peers& peers, 
 
 void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& order)
 {
-    if (!adminOrderOf(adminText(order)))
+    if (!isValid(order))
         return m_answered(serial,
-                          RequestRejected{why::BadMembers{"the node id or the address is not valid"}});
+                          RequestRejected{why::BadMembers{"the address or the id is not valid; an id has 1 to 15 characters, without spaces"}});
     // The leader would act on the order, but this node would never hear of the outcome.
     const Raft& raft = m_replica.raft();
     if (isSettled() && !raft.hasForgotten() && !raft.configuration().voters.empty()
@@ -28,11 +28,6 @@ void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& or
         && adminText(order) != adminText(client::RemoveMember{raft.id()}))
         return m_answered(serial,
                           RequestRejected{why::BadMembers{"this node has been removed; ask a member"}});
-    if (const auto old =
-            std::holds_alternative<Trim>(order) ? m_peers.memberThatKeepsNothing() : std::nullopt)
-        return m_answered(
-            serial,
-            RequestRejected{why::BadRequest{old->toString() + " would ignore a trim; upgrade it first"}});
     m_asked.push_back({serial, order, now + m_timeout});
 }
 

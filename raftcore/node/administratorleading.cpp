@@ -45,7 +45,7 @@ void Administrator::enqueue(Index index, const Entry& entry, const AdminOrder& o
     if (deadline && deadline->term != entry.term)
         return; // The deadline is on another leader's clock. The node that asked will ask again.
     const auto* remove = std::get_if<client::RemoveMember>(&order);
-    // A node of an earlier release gives no deadline, but probably has the same timeout.
+    // A node that does not know the leader's clock gives no deadline, but probably has the same timeout.
     const Task newest{index, entry.term, order, deadline ? deadline->time : m_peers.clock() + m_timeout};
     if (isExpired(newest))
         return;
@@ -131,8 +131,7 @@ Duration Administrator::greetingPatience() const
     return std::min(m_replica.raft().options().electionTimeoutMax, m_timeout / 4);
 }
 
-// A newcomer may be started late, or be of a release that does not answer greetings. But one that has answered must
-// have taken the cluster's identity.
+// A newcomer may be started late. But one that has answered must have taken the cluster's identity.
 bool Administrator::awaitsGreeting(Time now, const Task& task, const NodeId& newcomer)
 {
     const std::optional<Roster::Kinship> kinship = m_peers.kinshipSince(newcomer, task.beganAt);

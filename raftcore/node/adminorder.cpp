@@ -47,6 +47,17 @@ std::optional<AdminOrder> adminOrderOf(const std::string& text)
     return std::nullopt;
 }
 
+bool isValid(const AdminOrder& order)
+{
+    const bool hasValidId = std::visit(
+        Overloaded{[](const client::AddMember& add) { return add.id.isValid(); },
+                   [](const client::RemoveMember& remove) { return remove.id.isValid(); },
+                   [](const client::TransferLeader& transfer) { return transfer.to.isEmpty() || transfer.to.isValid(); },
+                   [](const auto&) { return true; }},
+        order);
+    return hasValidId && adminOrderOf(adminText(order));
+}
+
 std::string deadlineText(const OrderDeadline& deadline)
 {
     return ' ' + std::to_string(deadline.term.value()) + ' ' + std::to_string(deadline.time.count());

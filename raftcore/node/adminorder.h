@@ -19,14 +19,14 @@ AdminOrder toAdminOrder(const client::AdminRequest& request);
 // "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2", "trim 500", "cancel" or "barrier"
 std::string adminText(const AdminOrder& order);
 std::optional<AdminOrder> adminOrderOf(const std::string& text);
+bool isValid(const AdminOrder& order); // Its text names the node and the address that it means.
 
 // The leader of `term` must not begin the order after `time`, which is on that leader's clock.
 struct OrderDeadline {
     Term term;
     Time time{};
 };
-// It follows the entry's client name, as in "raftarium:S1-Zm9vYmFyYmE 3 9400000". Leaders of earlier releases do not
-// look there, whereas they would ignore an order with more words.
+// It follows the entry's client name, as in "raftarium:S1-Zm9vYmFyYmE 3 9400000".
 std::string deadlineText(const OrderDeadline& deadline);
 std::optional<OrderDeadline> deadlineOf(const Entry& entry);
 

@@ -116,11 +116,11 @@ public:
     // Any thread. `done` is called from the event loop of `context`'s thread, and not at all once `context` is gone.
     void send(Request<T> request, QObject* context, std::function<void(Response<T>)> done)
     {
-        sendAndDecode(std::move(request), [context = QPointer<QObject>(context), done = std::move(done)](Response<T> response) {
-            if (!context)
-                return;
-            QMetaObject::invokeMethod(
-                context.data(), [done, response = std::move(response)]() mutable { done(std::move(response)); }, Qt::QueuedConnection);
+        auto arrived = std::make_shared<std::optional<Response<T>>>();
+        auto delivery = NodeChannel::callWhenReleased(context, [arrived, done = std::move(done)] { done(std::move(**arrived)); });
+        sendAndDecode(std::move(request), [arrived, held = std::make_shared<std::shared_ptr<void>>(std::move(delivery))](Response<T> response) {
+            *arrived = std::move(response);
+            held->reset();
         });
     }
     // Any thread. Adds or removes a member, or transfers leadership.

@@ -13,7 +13,7 @@ namespace raft::client {
 // kept. One session belongs to one client; its functions may be called from any thread. Copies share the session.
 //
 // A batch whose outcome is unknown is sent again with retry(), through any node, until an answer comes. It must be
-// one and the same batch: the cluster knows it by its serial only. Once its outcome was unknown, a retry is refused by
+// one and the same batch: the cluster knows it by its serial. Once its outcome was unknown, a retry is refused by
 // nobody: that this try was not done does not say that none was. Only a condition that has failed settles all tries.
 template <class T, class Serializer = TextSerializer<T>>
 class Session {
@@ -27,12 +27,14 @@ public:
         Response<T> response = Node(node).send(OpenSession{limit}).get();
         if (auto* rejected = std::get_if<Rejected>(&response))
             return *rejected;
-        return Session(std::get<Accepted<T>>(response).lastIndex);
+        return Session(std::get<Accepted<T>>(response).lastIndex, 1);
     }
-    explicit Session(Index id, std::uint64_t firstSerial = 1) : m_state(std::make_shared<State>())
+    // Goes on with a session that was opened before, as after a restart. Its new batches must not have the serials of earlier
+    // ones, so they begin at the microseconds since 1970. Retry the earlier batches first: append() gives them up.
+    explicit Session(Index id)
+        : Session(id, static_cast<std::uint64_t>(
+                          std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch()).count()))
     {
-        m_state->id = id;
-        m_state->next = m_state->endedBelow = firstSerial;
     }
 
     Index id() const { return m_state->id; }
@@ -70,6 +72,12 @@ public:
     std::future<Response<T>> close(Node node) { return node.send(CloseSession{id()}); }
 
 private:
+    Session(Index id, std::uint64_t firstSerial) : m_state(std::make_shared<State>())
+    {
+        m_state->id = id;
+        m_state->next = m_state->endedBelow = firstSerial;
+    }
+
     static bool isFinal(const Rejected& rejected)
     {
         const auto* moved = std::get_if<why::LogMoved>(&rejected.reason);

@@ -29,11 +29,6 @@ bool CommittedLog::isAppended(const AnyEntry& entry) const
         && !(entry.session.isZero() && entry.acknowledged == queryMark);
 }
 
-bool CommittedLog::keeps(std::string_view value) const
-{
-    return m_mode == Mode::Plain || (m_mode == Mode::Store && !KeyValueMachine::isCommand(value));
-}
-
 bool CommittedLog::isValue(const ForwardedEntry& entry) const
 {
     return isAppended(entry);
@@ -41,7 +36,7 @@ bool CommittedLog::isValue(const ForwardedEntry& entry) const
 
 bool CommittedLog::wouldKeep(const ForwardedEntry& entry) const
 {
-    return isAppended(entry) && keeps(entry.data);
+    return keepsValues() && isAppended(entry);
 }
 
 void CommittedLog::checkInvariants()
@@ -63,11 +58,8 @@ ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entr
 {
     RAFT_ASSERT(index > archiveEnd() && index > m_trim.upTo);
     if (isAppended(entry)) {
-        const bool isKept = keeps(entry.data);
-        m_keptBytes += isKept ? entry.data.size() + bytesBesideValue : 0;
-        if (m_mode == Mode::Store)
-            (isKept ? m_seen.otherValues : m_seen.commands) = true;
-        else if (m_mode == Mode::OwnMachine && !m_seen.otherValues)
+        m_keptBytes += keepsValues() ? entry.data.size() + bytesBesideValue : 0;
+        if (m_mode == Mode::OwnMachine && !m_seen.otherValues)
             m_seen.otherValues = !KeyValueMachine::isCommand(entry.data);
         if (m_mode == Mode::Plain)
             return {};
@@ -78,18 +70,15 @@ ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entr
         m_seen.plainLogOrder = true;
         m_seen.agreedPlainLogOrder = m_seen.agreedPlainLogOrder || entry.client.ends_with(agreedMark);
         if (machine.hash() == 0) // One member with a wrong option must not turn off a store that is in use.
-            becomePlain(log, index);
+            becomePlain();
     }
     return machine.applyAt(index, entry);
 }
 
-void CommittedLog::becomePlain(const Log& log, Index applied)
+void CommittedLog::becomePlain()
 {
-    if (m_mode != Mode::Store)
-        return;
-    m_mode = Mode::Plain;
-    m_keptBytes = countBytes(log, m_trim.upTo.next(), applied);
-    checkInvariants();
+    if (m_mode == Mode::Store)
+        m_mode = Mode::Plain;
 }
 
 void CommittedLog::skip(Index index)
@@ -152,19 +141,13 @@ bool CommittedLog::forEach(const Log& log, Index from, Index to, const LogArchiv
     return goesOn;
 }
 
-// What the next archive holds. Entries without a value go with a command before them, so that the sessions and
-// elections of a key-value store leave nothing behind.
+// What the next archive holds.
 bool CommittedLog::forEachKept(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const
 {
     bool goesOn = m_archive.forEach(from, to, visit);
-    bool isKept =
-        m_mode == Mode::Plain || archiveEnd() < m_stored.completeFrom || m_archive.contains(archiveEnd());
     for (Index index = std::max({from, archiveEnd().next(), log.firstIndex()});
-         goesOn && index <= std::min(to, log.lastIndex()); index = index.next()) {
-        const Item item = itemAt(log, index);
-        isKept = item.value ? keeps(*item.value) : isKept;
-        goesOn = !isKept || visit(item);
-    }
+         goesOn && keepsValues() && index <= std::min(to, log.lastIndex()); index = index.next())
+        goesOn = visit(itemAt(log, index));
     return goesOn;
 }
 

@@ -19,15 +19,15 @@ namespace raft {
 // An entry has a *value* only if a client appended it and it took effect. The nodes' own entries, the queries of reads
 // and the batches that a session has skipped have none.
 //
-// A snapshot can stand for an entry only if the state machine has understood it. All other values are *kept*: each
-// snapshot takes them into its archive, until a trim gives them up. They are no part of the state hash, because two
-// members can hold different ones if an earlier release has compacted their logs.
+// Unless the user's state machine stands for them, all values are *kept*: each snapshot takes them into its archive,
+// until a trim gives them up. They are no part of the state hash, because two members can hold different ones if an
+// earlier release has compacted their logs. Only such a log can have gaps.
 class CommittedLog {
 public:
     enum class Mode : std::uint8_t {
         Lab,        // Compaction is as in §7, which the window teaches, and nothing is kept.
         OwnMachine, // The user's state machine stands for every entry.
-        Store,      // Values that are no key-value commands are kept.
+        Store,      // All values are kept, and executed by the key-value store; see Roster::isPlainByDefault().
         Plain,      // All values are kept, and none is executed.
     };
     enum class Condition : std::uint8_t { Holds, Fails, Compacted /* It cannot be checked any more. */ };
@@ -35,8 +35,8 @@ public:
         std::size_t entries = SIZE_MAX, encodedBytes = SIZE_MAX, valueBytes = SIZE_MAX;
         bool endsAtGap = false;
     };
-    struct Seen {                                   // among the entries that were executed since the start
-        bool commands = false, otherValues = false; // as the key-value store would judge them
+    struct Seen {                 // among the entries that were executed since the start
+        bool otherValues = false; // A state machine of the user's got a value that is no key-value command.
         bool plainLogOrder = false;
         bool agreedPlainLogOrder =
             false; // Its author knew that most voters have no state machine of the user's.
@@ -48,7 +48,7 @@ public:
     // The data of admin entries.
     static constexpr std::string_view plainLogOrder = "plain-log", trimOrder = "trim ";
     static constexpr std::string_view agreedMark = " agreed"; // at the end of the client's name; see Seen
-    // Outside a session, this value of Entry::acknowledged marks the query of a read. Earlier releases ignore it.
+    // Outside a session, this value of Entry::acknowledged marks the query of a read.
     static constexpr std::uint64_t queryMark = 1;
 
     explicit CommittedLog(Mode mode) : m_mode(mode) { }
@@ -59,7 +59,7 @@ public:
     // Each committed command goes to one of these two, in the order of the log.
     ApplyResult execute(const Log& log, Index index, const Entry& entry, StateMachine& machine);
     void skip(Index index);
-    void becomePlain(const Log& log, Index applied);
+    void becomePlain();
 
     // Reading. The caller must not read beyond the entries that were applied.
     Index firstIndex(const Log& log) const;
@@ -87,10 +87,10 @@ public:
     void snapshotTaken(const Log& log, SnapshotPtr snapshot);
     // False if its archive is malformed, or if it is of a plain log and this node has a user's state machine.
     bool restore(SnapshotPtr snapshot);
-    // Whether restoring it would cost entries after `applied` that this log must keep.
-    bool wouldLoseBy(SnapshotPtr snapshot, const Log& log, Index applied) const;
+    // Whether it lacks entries after `applied` that this log would keep.
+    bool wouldLoseBy(SnapshotPtr snapshot, Index applied) const;
 
-    // An earlier release keeps nothing, so its snapshot may lack what this node has. These two are called after
+    // A snapshot that an earlier release has made may lack what this node has. These two are called after
     // restore(). They return the snapshot that must take its place, or null if nothing is lacking.
     SnapshotPtr rescueFromOwnLog(const Log& log);
     SnapshotPtr rescue(const CommittedLog& former, const Log& formerLog, Index committed);
@@ -118,7 +118,7 @@ private:
 
     template <class AnyEntry>
     bool isAppended(const AnyEntry& entry) const;
-    bool keeps(std::string_view value) const;
+    bool keepsValues() const { return m_mode == Mode::Store || m_mode == Mode::Plain; }
     Item itemAt(const Log& log, Index index) const;
     bool forEachKept(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const;
     std::uint64_t countBytes(const Log& log, Index from, Index to) const;

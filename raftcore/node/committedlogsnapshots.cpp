@@ -12,7 +12,7 @@ namespace raft {
 
 // ---------------------------------------------------------------- when
 
-// The first snapshot of a plain log also keeps earlier releases from opening the file.
+// The first snapshot of a plain log makes that choice final in its file.
 bool CommittedLog::isWorthASnapshot() const
 {
     constexpr std::uint64_t minFreedBytes = 1U << 20U; // so that a program may trim after every entry
@@ -24,9 +24,7 @@ bool CommittedLog::isWorthASnapshot() const
 // together write a fixed multiple of the log. A larger share would keep more entries in Raft's log, where they take more memory.
 std::uint64_t CommittedLog::bytesBetweenSnapshots() const
 {
-    // Only a file of an earlier release can hold this much. No follower would take its snapshot, so it needs a trim first.
-    constexpr std::uint64_t tooLarge = Snapshot::maxBytes / 8 * 7;
-    return m_keptBytes > tooLarge ? UINT64_MAX : m_archive.bytes() / 2;
+    return m_archive.bytes() / 2;
 }
 
 // ---------------------------------------------------------------- writing
@@ -99,13 +97,9 @@ bool CommittedLog::open(SnapshotPtr snapshot)
 
 void CommittedLog::snapshotTaken(const Log& log, SnapshotPtr snapshot)
 {
-    const bool wasStore = m_mode == Mode::Plain && !m_stored.isPlain;
-    const std::uint64_t before = wasStore ? countBytes(log, m_trim.upTo.next(), snapshot->index) : 0;
     RAFT_ASSERT(snapshot->index > archiveEnd());
     const bool isReadable = open(std::move(snapshot));
     RAFT_ASSERT(isReadable);
-    if (wasStore) // A snapshot that was begun before the change has dropped the commands.
-        m_keptBytes -= before - countBytes(log, m_trim.upTo.next(), archiveEnd());
     m_trimmedBytes = countBytes(log, m_stored.trim.upTo.next(), m_trim.upTo);
     m_skipped.erase(m_skipped.begin(), m_skipped.lower_bound(log.firstIndex()));
     checkInvariants();
@@ -125,16 +119,16 @@ bool CommittedLog::restore(SnapshotPtr snapshot)
     return true;
 }
 
-bool CommittedLog::wouldLoseBy(SnapshotPtr snapshot, const Log& log, Index applied) const
+bool CommittedLog::wouldLoseBy(SnapshotPtr snapshot, Index applied) const
 {
-    CommittedLog next = *this;
-    if (!next.open(std::move(snapshot)))
-        return false; // restore() reports that.
+    CommittedLog next(m_mode);
+    if (!keepsValues() || !next.open(std::move(snapshot)))
+        return false; // restore() reports a malformed one.
     const Head& head = next.m_stored;
-    next.m_trim.upTo = std::max(m_trim.upTo, head.trim.upTo);
+    const Index needsAfter = std::max({applied, m_trim.upTo, head.trim.upTo});
     if (m_mode == Mode::Plain)
-        return !head.isPlain || head.completeFrom > std::max(applied, next.m_trim.upTo).next();
-    return m_mode == Mode::Store && next.lossSince(*this, log, applied).has_value();
+        return !head.isPlain || head.completeFrom > needsAfter.next();
+    return !head.isPlain && needsAfter < next.archiveEnd() && !next.m_archive.contains(next.archiveEnd());
 }
 
 std::string CommittedLog::note() const
@@ -180,7 +174,9 @@ SnapshotPtr CommittedLog::rescueFromOwnLog(const Log& log)
 SnapshotPtr CommittedLog::rescue(const CommittedLog& former, const Log& formerLog, Index committed)
 {
     std::vector<Item> lacking;
-    former.forEachKept(formerLog, m_trim.upTo.next(), std::min(committed, m_stored.completeFrom.previous()),
+    // The archive of a store may have gaps anywhere.
+    const Index lacksUpTo = m_stored.isPlain ? m_stored.completeFrom.previous() : archiveEnd();
+    former.forEachKept(formerLog, m_trim.upTo.next(), std::min(committed, lacksUpTo),
                        [&](const Item& item) {
                            if (!m_archive.contains(item.index))
                                lacking.push_back(item);

@@ -68,7 +68,6 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     options.hasUniqueSerials = true;    // each start has a client name of its own
     options.waitsForFirstCommit = true; // which gives the cluster its identity
     options.logMode = m_options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store;
-    options.waitsForPlainLog = m_options.plainLog;
     options.maxLogBytes = m_options.maxLogBytes;
     RaftOptions& raft = options.raft;
     raft.appliesInBulk = true;
@@ -105,10 +104,10 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     auto roster = Roster::open(contents.notes, restored, founders(), m_options.id, contents.diskId);
     if (!roster)
         return roster.error();
-    if (auto conflict = MachineChoice::conflictWith(m_options, contents.notes, restored.snapshot))
+    if (auto conflict = MachineChoice::conflictWith(m_options, *roster, restored.snapshot))
         return Error{std::move(*conflict)};
     ReplicaOptions options = replicaOptions(roster->founders());
-    options.logNote = Roster::logNoteIn(contents.notes);
+    options.logNote = roster->logNote();
     if (!m_options.recordings.isEmpty()) {
         AddressBook scratch(m_options.stateMachine);
         if (auto started = m_recorder.start(m_options, options.raft, restored, contents.diskId, scratch);
@@ -128,9 +127,6 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
     m_replica.emplace(std::move(options), restored, drawFrom(timeoutSeed, m_options.id, incarnation),
                       std::move(machine));
-    m_replica->setNoOpData(m_randomness.tag);
-    if (roster->identity().empty() && !m_randomness.identity.empty())
-        m_replica->setNoOpData(Roster::proposal(m_randomness.identity, !restored.log.lastIndex().isZero()));
     m_peers.emplace(
         Peers::Parts{m_options, m_io, *m_replica, host, book, m_keepAlive, m_recorder, m_log, m_failure},
         std::move(*roster), incarnation, m_randomness.seed);
@@ -143,6 +139,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     m_replica->setSnapshotCheck([this](const NodeId& sender, const SnapshotPtr& snapshot) {
         return m_choice->acceptsSnapshot(m_now, sender, snapshot);
     });
+    followIdentity();
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
     if (m_failure) {
@@ -162,7 +159,7 @@ void EmbeddedNode::reportOptions(bool isFileNew)
     else if (m_options.lostFile && !isFileNew && !m_replica->raft().hasForgotten())
         m_log.lostFileIgnored();
     const bool hasGrown = m_replica->raft().configuration().members().size() > 1;
-    if (founders().size() == 1 && (hasGrown || m_peers->wasRestored()))
+    if (founders().size() == 1 && (hasGrown || m_peers->roster().wasRestored()))
         m_log.couldFoundAgain();
 }
 
@@ -213,6 +210,7 @@ void EmbeddedNode::handle(const Input& input)
 
 void EmbeddedNode::settle()
 {
+    followIdentity();
     m_choice->review(readClock());
     if (!isAlive())
         return;
@@ -222,31 +220,31 @@ void EmbeddedNode::settle()
         pursueForcedRecovery();
     m_health->review(m_now, m_now + m_lostTime - m_inputBeganAt + std::exchange(m_callbackTime, {}));
     m_peers->serve(m_now);
-    if (!m_peers->identity().empty())
-        m_replica->setNoOpData(m_randomness.tag);
-    else if (!m_randomness.identity.empty() && !m_replica->raft().commitIndex().isZero())
-        m_replica->setNoOpData(
-            Roster::proposal(m_randomness.identity, true)); // It has joined an older cluster.
     publishStatus(true);
     m_recorder.flush();
     reportChanges();
     arm(m_subscriptions.deliver(m_replica->committed(), m_replica->raft().log(), m_replica->appliedIndex(),
-                                m_peers->wasRestored() ? m_peers->identity() : std::string_view()));
+                                m_peers->roster().wasRestored() ? m_peers->identity() : std::string_view()));
     if (m_keepAlive.endInput()) {
         m_callbackTime = m_io.clock() - m_lostTime - m_now;
         publishStatus(true);
     }
 }
 
-// The choice of a plain log is an entry, so all members make it at the same index, whatever their options. False if
-// the cluster cannot make it now. The node then serves as it is, so that the operator can remove the obstacle.
+void EmbeddedNode::followIdentity()
+{
+    if (m_peers->roster().isPlainByDefault())
+        m_replica->becomePlain();
+    m_replica->setNoOpData(m_peers->identity().empty()
+                               ? Roster::proposal(m_randomness.identity, m_replica->raft().log())
+                               : m_randomness.tag);
+}
+
+// A store becomes a plain log by an entry, so all members change at the same index, whatever their options. False if
+// the cluster cannot change now. The node then serves as it is, so that the operator can remove the obstacle.
 bool EmbeddedNode::pursuePlainLog()
 {
     const Raft& raft = m_replica->raft();
-    if (const std::optional<NodeId> old = m_peers->memberThatKeepsNothing()) {
-        m_log.plainLogAwaitsUpgrade(m_now, *old);
-        return false;
-    }
     if (m_replica->machine().hash() != 0) {
         m_log.plainLogAwaitsEmptyStore(m_now, [this] { return m_replica->machine().contents().front().key; });
         return false;
@@ -258,11 +256,10 @@ bool EmbeddedNode::pursuePlainLog()
         return false;
     }
     if (m_now >= m_nextPlainLogRequest && raft.leader()
-        && raft.log().termAt(raft.commitIndex()) == raft.currentTerm()
-        && (isAgreed || m_choice->hearsEarlierRelease(m_now))) {
+        && raft.log().termAt(raft.commitIndex()) == raft.currentTerm() && isAgreed) {
         m_nextPlainLogRequest = m_now + m_options.electionTimeoutMax; // This one may get lost.
         m_administrator->append(m_now, std::string(CommittedLog::plainLogOrder),
-                                std::string(isAgreed ? CommittedLog::agreedMark : ""));
+                                std::string(CommittedLog::agreedMark));
     }
     return true;
 }
@@ -272,22 +269,20 @@ void EmbeddedNode::tendLog()
     const CommittedLog& log = m_replica->committed();
     m_replica->holdAppends(
         m_now, m_options.plainLog && log.mode() != CommittedLog::Mode::Plain && pursuePlainLog(), *this);
-    if (log.mode() == CommittedLog::Mode::Plain)
-        m_recorder.ignoreClients();
     if (std::exchange(m_notedTrim, log.trimmed()) != log.trimmed())
         m_peers->noteLog();
     if (!m_isMakingSnapshot && log.isWorthASnapshot())
         m_replica->takeSnapshot(m_now, *this);
-    if (m_dueSnapshot && isAlive() && m_choice->allowsSnapshots(m_now))
+    if (m_dueSnapshot && isAlive() && m_choice->allowsSnapshots())
         beginSnapshot();
-    if (const auto lost = m_replica->takeLoss()) {
-        const NodeId sender = m_replica->raft().leader().value_or(NodeId());
-        m_log.entriesLacking(sender, !m_peers->keepsEntries(sender), lost->first, lost->last);
-    }
-    const bool isMixed = log.mode() == CommittedLog::Mode::Store && log.keptBytes() > 0
-        && (log.seen().commands || m_replica->machine().hash() != 0);
-    if (isMixed && !m_options.plainLog && !std::exchange(m_hasReportedMixedLog, true))
-        m_log.storeKeepsEntries();
+    if (const auto lost = m_replica->takeLoss())
+        m_log.entriesLacking(m_replica->raft().leader().value_or(NodeId()), lost->first, lost->last);
+    // Until a node has applied the older entries, one of them may still make it a plain log.
+    const Raft& raft = m_replica->raft();
+    const bool isStore = log.mode() == CommittedLog::Mode::Store && !m_options.plainLog && !raft.hasForgotten()
+        && !m_replica->appliedIndex().isZero() && raft.log().termAt(m_replica->appliedIndex()) == raft.currentTerm();
+    if (isStore && (!std::exchange(m_hasReportedStore, true) || log.keptBytes() >= m_options.maxLogBytes / 2))
+        m_log.storeKeepsEntries(m_now, log.keptBytes(), m_options.maxLogBytes);
 }
 
 void EmbeddedNode::reportChanges()
@@ -519,8 +514,7 @@ void EmbeddedNode::pursueForcedRecovery()
     m_log.forced(raft.log().lastTerm(), raft.log().lastIndex());
     m_wasRecovering = false; // It has not caught up.
     m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
-    if (!m_randomness.tag.empty())
-        m_peers->beginEpoch(m_now);
+    m_peers->beginEpoch(m_now);
     m_replica->forceRecovery(m_now, *this);
 }
 

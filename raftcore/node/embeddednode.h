@@ -19,10 +19,9 @@ class EmbeddedNode final : private ReplicaHost {
 public:
     struct Randomness {       // new for each start
         std::string client;   // the name of this node's user in entries
-        std::string identity; // what this node proposes if it leads a cluster without one; empty: nothing
+        std::string identity; // what this node proposes if it leads a cluster without one
         std::uint64_t seed = 0;
-        // The data of this node's no-op entries; see LogHistory. Empty: none, and a forced recovery begins no epoch.
-        std::string tag{};
+        std::string tag; // the data of this node's no-op entries; see LogHistory
     };
 
     EmbeddedNode(NodeOptions options, Randomness randomness, NodeIo& io, SharedStatus& status);
@@ -81,6 +80,7 @@ private:
     template <class Input>
     void handle(const Input& input); // if the node is alive
     void settle();
+    void followIdentity();
     void tendLog();
     bool pursuePlainLog();
     void reportChanges();
@@ -133,7 +133,7 @@ private:
     // What the user was last told.
     std::optional<NodeId> m_leader;
     Term m_leaderTerm;
-    bool m_wasRecovering = false, m_wasMember = false, m_hasReportedMixedLog = false;
+    bool m_wasRecovering = false, m_wasMember = false, m_hasReportedStore = false;
     std::optional<std::uint64_t> m_publishedAddresses; // their version; none: the members have changed
 
     // The node's time is the clock's, less what readClock() has given away.

@@ -88,10 +88,12 @@ void EmbeddedNode::applied(Index index, Term term, std::uint64_t hash,
         return;
     const Entry& entry = *log.at(index);
     RAFT_ASSERT(entry.term == term);
-    if (entry.type == EntryType::NoOp)
+    if (entry.type == EntryType::NoOp) {
         m_peers->appliedNoOp(entry);
-    else if (isAdminEntry(entry))
+        followIdentity(); // before the next entry is applied
+    } else if (isAdminEntry(entry)) {
         m_administrator->applied(index, entry);
+    }
 }
 
 // The replica hears of a snapshot only when its data is on the disk, so that no write of entries waits for it.
@@ -117,6 +119,10 @@ void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const
         return m_administrator->answer(serial, answer);
     m_recorder.answered(serial, answer);
     publishStatus(false); // whoever has the answer must find a status that is at least as new
+    const auto* rejected = std::get_if<RequestRejected>(&answer);
+    const auto* unknown = rejected != nullptr ? std::get_if<why::SessionUnknown>(&rejected->reason) : nullptr;
+    if (unknown != nullptr && unknown->session <= m_peers->roster().restoredAt())
+        return m_io.answer(serial, RequestRejected{why::SessionUnknown{unknown->session, true}, rejected->kind});
     m_io.answer(serial, answer);
 }
 

@@ -169,8 +169,6 @@ void Replica::forwardRefused(Time now, PendingMap::iterator it, const ForwardRes
         waitAgain(it);
         return dispatch(now, host);
     }
-    if (pending.followsLeader && !result.unknown && std::holds_alternative<why::Transferring>(why))
-        return askAnyLeaderAgain(it); // A leader of an earlier release does not let the batch wait.
     if (pending.followsLeader && result.unknown && std::holds_alternative<why::TimedOut>(why))
         return; // This node's own log may still tell.
     if (const auto* moved = std::get_if<why::LogMoved>(&why); moved != nullptr && isConditional(pending))

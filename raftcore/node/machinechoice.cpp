@@ -13,11 +13,12 @@ bool isOfPlainLog(const SnapshotPtr& snapshot)
 
 } // namespace
 
-std::optional<std::string> MachineChoice::conflictWith(const NodeOptions& options, const std::string& notes,
+std::optional<std::string> MachineChoice::conflictWith(const NodeOptions& options, const Roster& roster,
                                                        const SnapshotPtr& snapshot)
 {
     const bool isOwn = options.stateMachine != nullptr;
-    if (Roster::hasOwnMachineIn(notes) == !isOwn || (isOwn && isOfPlainLog(snapshot)))
+    const bool isFixedOtherwise = roster.hasOwnMachine() == !isOwn;
+    if (isOwn ? (isFixedOtherwise && roster.isPlainByDefault()) || isOfPlainLog(snapshot) : isFixedOtherwise)
         return OperatorLog::oddMachine(isOwn, options.plainLog);
     return std::nullopt;
 }
@@ -35,8 +36,8 @@ MachineChoice::MachineChoice(const NodeOptions& options, const Replica& replica,
 bool MachineChoice::matters() const
 {
     const CommittedLog& log = m_replica.committed();
-    return m_hasMetOtherState || log.keptBytes() > 0 || log.seen().otherValues
-        || (own().isOwn && log.seen().plainLogOrder);
+    return m_peers.roster().isPlainByDefault() || m_peers.roster().hasOwnMachine().has_value() || m_hasMetOther
+        || log.keptBytes() > 0 || log.seen().otherValues || (own().isOwn && log.seen().plainLogOrder);
 }
 
 bool MachineChoice::isMajority(const std::function<bool(wire::Machine)>& matches) const
@@ -57,44 +58,36 @@ bool MachineChoice::hasMajority() const
 std::optional<NodeId> MachineChoice::oddMember(Time now) const
 {
     return m_peers.findRunning(now,
-                               [this](auto machine) { return machine && machine->isOwn != own().isOwn; });
-}
-
-bool MachineChoice::hearsEarlierRelease(Time now) const
-{
-    return m_peers.findRunning(now, [](auto machine) { return !machine; }).has_value();
+                               [this](wire::Machine machine) { return machine.isOwn != own().isOwn; });
 }
 
 void MachineChoice::review(Time now)
 {
     const CommittedLog& log = m_replica.committed();
-    const bool isPlain = log.mode() == CommittedLog::Mode::Plain;
+    const Roster& roster = m_peers.roster();
     const wire::Machine same{own().isOwn, true}, other{!own().isOwn, true};
-    const auto isOther = [other](auto machine) { return machine == other; };
+    const auto isOther = [other](wire::Machine machine) { return machine == other; };
     const bool hearsOther = m_peers.findRunning(now, isOther).has_value();
+    m_hasMetOther = m_hasMetOther || hearsOther;
+    const bool mayReplaceStore = own().isOwn && !roster.isPlainByDefault() && !log.seen().plainLogOrder;
     // Both choices can be fixed if a voter has changed its options just before it would have stored its own.
-    const bool isOdd = own().isFixed ? hearsOther && isMajority(isOther)
-                                     : hearsOther || (own().isOwn && log.seen().agreedPlainLogOrder);
-    if (isOdd && !isPlain)
+    const bool isOdd = own().isFixed
+        ? hearsOther && isMajority(isOther)
+        : (hearsOther && !mayReplaceStore) || (own().isOwn && log.seen().agreedPlainLogOrder);
+    const bool isPlainByEntry = log.mode() == CommittedLog::Mode::Plain && !roster.isPlainByDefault();
+    if (isOdd && !isPlainByEntry)
         return m_host.failed(OperatorLog::oddMachine(own().isOwn, m_options.plainLog));
     m_peers.preferOwnResults(own().isFixed || (oddMember(now) && hasMajority()));
     if (own().isFixed)
         return;
-    if (isPlain || (matters() && hasMajority())
-        || m_peers.findRunning(now, [same](auto machine) { return machine == same; })) {
+    const bool wasStore = own().isOwn && roster.hasOwnMachine() == false;
+    const bool awaitsStores = hearsOther || (wasStore && !Peers::hasHeardAllRunning(now));
+    if (isPlainByEntry || (matters() && hasMajority() && !awaitsStores)
+        || m_peers.findRunning(now, [same](wire::Machine machine) { return machine == same; })) {
         m_peers.fixMachine(now);
     } else if (const std::optional<NodeId> member = matters() ? oddMember(now) : std::nullopt) {
         m_log.machinesDiffer(now, *member, own().isOwn);
     }
-}
-
-// Beside members of an earlier release, the choice may never become fixed. So only a sign of a conflict counts there.
-bool MachineChoice::allowsSnapshots(Time now) const
-{
-    if (own().isFixed || !matters())
-        return true;
-    const bool mayBePlainLog = own().isOwn && m_replica.committed().seen().plainLogOrder;
-    return hearsEarlierRelease(now) && !oddMember(now) && !mayBePlainLog;
 }
 
 bool MachineChoice::canRead(const Snapshot& snapshot) const
@@ -114,18 +107,16 @@ bool MachineChoice::acceptsSnapshot(Time now, const NodeId& sender, const Snapsh
     const CommittedLog& log = m_replica.committed();
     const std::optional<wire::Machine> theirs = m_peers.machineOf(sender);
     const bool isOdd = theirs && theirs->isOwn != own().isOwn;
-    // What a store lacks, a release before 0.8.0 has compacted. No member may have it, so refusing would stop this one
-    // for good. A sender of 0.8.0 does not say whether it is a store.
-    const bool isLossOld =
-        log.mode() == CommittedLog::Mode::Store && (theirs || !m_peers.keepsEntries(sender));
-    const bool costsEntries = (isOdd && !own().isOwn && log.keptBytes() > 0)
-        || (!isLossOld && log.wouldLoseBy(snapshot, m_replica.raft().log(), m_replica.appliedIndex()));
-    if (costsEntries) {
+    // What the snapshot of another store lacks, an earlier release has discarded. No member may have it, so refusing would
+    // stop this one for good.
+    const bool mustBeWhole =
+        log.mode() == CommittedLog::Mode::Plain || (isOdd && (own().isFixed || log.keptBytes() > 0));
+    if (mustBeWhole && log.wouldLoseBy(snapshot, m_replica.appliedIndex())) {
         m_log.snapshotLacksEntries(now, sender);
         return false;
     }
     if (isOdd && hasMajority() && !canRead(*snapshot)) {
-        m_hasMetOtherState = true; // The sender stops as soon as it hears of that.
+        m_hasMetOther = true; // This node then fixes its choice.
         return false;
     }
     return true;

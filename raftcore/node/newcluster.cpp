@@ -33,34 +33,29 @@ void applyAll(const Log& log, Index from, StateMachine& machine, SessionTable& s
     }
 }
 
-Error discardsEntries()
+Error otherMachine()
 {
-    return {QCoreApplication::translate(
-                "RaftNode",
-                "it is of a plain log, or has kept entries, so it takes no state machine; "
-                "restore it without the option stateMachine")
+    return {QCoreApplication::translate("RaftNode",
+                                        "it is of another state machine; restore it with its cluster's "
+                                        "stateMachine, or with none if that had none")
                 .toStdString()};
 }
 
-// A store may be given a state machine once it keeps no entries.
-bool keepsEntries(const SnapshotPtr& snapshot, const Log& log, const std::string& notes)
+Error takesNoMachine()
 {
-    const std::optional<bool> hasOwnMachine = Roster::hasOwnMachineIn(notes);
-    CommittedLog committed(CommittedLog::Mode::Store);
-    if (hasOwnMachine == true || (snapshot && !committed.restore(snapshot)))
-        return false;
-    // Without the note, only a snapshot shows that the source was a store.
-    const bool isStore = hasOwnMachine == false || committed.keptBytes() > 0;
-    if (committed.mode() == CommittedLog::Mode::Plain)
-        return true;
-    AddressBook store(nullptr);
-    SessionTable sessions;
-    if (snapshot && !restoreState(snapshot->data, store, sessions))
-        return false;
-    applyAll(log, snapshot ? snapshot->index.next() : log.firstIndex(), store, sessions, committed);
-    if (committed.mode() == CommittedLog::Mode::Plain && committed.seen().agreedPlainLogOrder)
-        return true;
-    return isStore && committed.keptBytes() > 0;
+    return {QCoreApplication::translate("RaftNode",
+                                        "it is of a plain log, which takes no state machine; restore it "
+                                        "without the option stateMachine")
+                .toStdString()};
+}
+
+// The node may have been killed before it could note the identity that its log has.
+Roster rosterOf(const std::string& notes, const Log& log)
+{
+    Roster roster = Roster::inNotes(notes);
+    for (Index index = log.firstIndex(); roster.identity().empty() && log.contains(index); index = index.next())
+        roster.applied(*log.at(index));
+    return roster;
 }
 
 } // namespace
@@ -68,26 +63,31 @@ bool keepsEntries(const SnapshotPtr& snapshot, const Log& log, const std::string
 Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const std::string& notes,
                                   const NodeOptions& options, std::uint64_t random, Duration sinceEpoch)
 {
-    if (options.stateMachine && keepsEntries(snapshot, log, notes))
-        return discardsEntries();
+    using enum CommittedLog::Mode;
+    const Roster source = rosterOf(notes, log);
+    const bool isOwn = options.stateMachine != nullptr;
+    if (!isOwn && source.hasOwnMachine() == true)
+        return otherMachine();
+    // A store that is given a state machine keeps the entries that it has.
+    CommittedLog committed(isOwn && source.hasOwnMachine() != false ? OwnMachine : Store);
+    if (source.isPlainByDefault())
+        committed.becomePlain();
+    committed.readNote(source.logNote());
+    const bool isReadable = !snapshot || committed.restore(snapshot);
+    if (isOwn && committed.mode() == Plain)
+        return takesNoMachine();
     AddressBook machine(options.stateMachine);
     SessionTable sessions;
-    CommittedLog committed(options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store);
-    committed.readNote(Roster::logNoteIn(notes));
     if (snapshot) {
-        // The store may be able to read the snapshot of a machine, but that stands for entries which a store would keep.
-        const bool lacksMachine = !options.stateMachine && Roster::hasOwnMachineIn(notes) == true;
-        if (lacksMachine || !committed.restore(snapshot) || !restoreState(snapshot->data, machine, sessions)
+        if (!isReadable || !restoreState(snapshot->data, machine, sessions)
             || machine.hash() + sessions.hash() != snapshot->stateHash)
-            return Error{
-                QCoreApplication::translate("RaftNode",
-                                            "its snapshot is of another state machine; restore it with its "
-                                            "cluster's stateMachine, or with none if that had none")
-                    .toStdString()};
+            return otherMachine();
         committed.rescueFromOwnLog(log);
     }
     const Index last = log.lastIndex(), firstUnapplied = snapshot ? snapshot->index.next() : log.firstIndex();
     applyAll(log, firstUnapplied, machine, sessions, committed);
+    if (isOwn && (committed.mode() == Plain || committed.seen().agreedPlainLogOrder))
+        return takesNoMachine();
     machine.forgetAddresses();
     if (const auto keys = options.plainLog ? machine.contents() : std::vector<StateChange>(); !keys.empty())
         return Error{
@@ -97,31 +97,23 @@ Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, c
                 .arg(QString::fromStdString(wire::printable(keys.front().key)))
                 .toStdString()};
     if (options.plainLog)
-        committed.becomePlain(log, last);
+        committed.becomePlain();
 
     auto made = std::make_shared<Snapshot>();
     const Index firstMoved = committed.keptBytes() > 0 ? committed.firstIndex(log) : last.next();
     made->index = std::max(last.next() + distance(firstMoved, last.next()),
                            Index(static_cast<std::uint64_t>(std::max(sinceEpoch, Duration::zero()).count())));
     const std::uint64_t shift = distance(last, made->index);
-    sessions.shiftReplies(firstMoved, shift);
     made->term = Term(1);
     made->configuration = Configuration::ofVoters({options.id});
-    made->stateHash = machine.hash() + sessions.hash();
-    made->data = encodeStateLater(machine, sessions, committed.encodeLater(log, last, shift))();
+    made->stateHash = machine.hash();
+    made->data = encodeStateLater(machine, SessionTable(), committed.encodeLater(log, last, shift))();
     made->crc = crc32(made->data);
-    if (made->data.size() > Snapshot::maxBytes)
-        return Error{QCoreApplication::translate("RaftNode", "its state is larger than 1 GiB").toStdString()};
 
     NewCluster cluster;
     cluster.indexShift = shift;
-    cluster.identity = Roster::restoredIdentity(random);
-    // As in a running cluster, the choice of a machine is fixed once it matters.
-    const bool isOwn = options.stateMachine != nullptr;
-    const bool isFixed = isOwn ? Roster::hasOwnMachineIn(notes) == true || committed.seen().otherValues
-                               : committed.keptBytes() > 0;
-    cluster.notes =
-        Roster::firstNotes({options.id}, cluster.identity, isFixed ? std::optional(isOwn) : std::nullopt);
+    cluster.identity = Roster::restoredIdentity(random, made->index);
+    cluster.notes = Roster::firstNotes({options.id}, cluster.identity, isOwn);
     cluster.restored.currentTerm = made->term;
     cluster.restored.log = Log(made->index, made->term);
     cluster.restored.snapshot = std::move(made);

@@ -15,8 +15,9 @@ struct NewCluster {
     std::uint64_t indexShift = 0; // of the kept entries
 };
 
-// Applies all entries of `log` to `snapshot`, which may be null, and makes a cluster of the result. It keeps the state,
-// the sessions and the kept entries, and nothing else: no member, address, term or history.
+// Applies all entries of `log` to `snapshot`, which may be null, and makes a cluster of the result. It keeps the state
+// and the kept entries, and nothing else: no member, address, term or history. It has no session either, because a client
+// that could go on in its session would not learn that its later batches are gone.
 //
 // Clients remember indexes: a subscriber its position, and a session its id. The old cluster has gone on after the
 // backup, so an index that the new one used again would mean two things. The new log therefore begins at `sinceEpoch`,

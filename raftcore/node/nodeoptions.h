@@ -20,8 +20,8 @@ struct NodeOptions {
     std::map<NodeId, UdpAddress> members;
     std::string cluster = "raft"; // 1 to 40 printable characters; datagrams and disks of others are refused
     std::uint64_t cookie = 0;     // the same on all nodes; below 2^53
-    QByteArray key{};             // for HMAC; needed unless every address is a loopback address
-    QString file{};               // the node's database; empty: in memory, and gone with the node
+    QByteArray key{};             // for HMAC; on loopback, it may be empty for a key that this user's nodes share
+    QString file{};               // the node's database; `inMemory` for none, so that all is gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
     // it has caught up. The new file remembers that over restarts; where a whole file is there, this is ignored. If more than
     // half of the nodes have lost their files, the cluster stops, and RaftNode::restore() makes a new one. Members that knew the
@@ -34,7 +34,7 @@ struct NodeOptions {
     std::uint64_t snapshotEntries = 10'000, snapshotBytes = 64U << 20U, keptEntries = 64;
     std::uint64_t maxSessions = 1'000; // of all clients of the cluster; the least recently used one expires
     std::uint64_t seed = 0;       // of the election timeouts; 0 = from the system
-    std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // null: a KeyValueMachine
+    std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // null: the cluster is a plain log
     // Sees what the node decides, on the node's thread; null: nobody does.
     std::function<void(const Observation&)> observer{};
     std::function<void(const std::string&)> failed{}; // the node has stopped by itself, and why; on the node's thread
@@ -58,13 +58,14 @@ struct NodeOptions {
     // The new addresses of members that have moved. They replace those in `members` and in the file, and a leader stores
     // them in the log. Give the same ones to every member.
     std::map<NodeId, UdpAddress> movedMembers{};
-    // The cluster is a log and nothing else: it keeps every entry, and executes none. The log stores this choice for all
-    // members and for good. Without it and without `stateMachine`, snapshots replace the entries that are key-value commands.
+    // The cluster keeps every entry, and executes none. A new cluster without `stateMachine` does so anyway. One that was
+    // founded before 0.10.0 is a key-value store, and becomes a plain log by this option, for all members and for good.
     bool plainLog = false;
     // Once the kept entries have this size, a leader refuses more of them until the log is trimmed.
     std::uint64_t maxLogBytes = largestLogBytes;
 
-    static constexpr std::uint64_t largestLogBytes = 512U << 20U; // half of the largest snapshot
+    static constexpr std::uint64_t largestLogBytes = 512U << 20U;
+    static constexpr QLatin1StringView inMemory{":memory:"};
     static constexpr std::size_t maxBatchBytes = (1U << 20U) + 4'096; // 1 MiB, and room for a command around it
 };
 

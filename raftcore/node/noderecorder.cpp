@@ -3,6 +3,7 @@
 
 #include "raftcore/files/output.h"
 #include "raftcore/node/nodeevents.h"
+#include "raftcore/storage/durablefiles.h"
 #include "raftcore/trace/merge.h"
 
 #include <QDateTime>
@@ -22,6 +23,7 @@ std::string wallClockText()
     return QStringLiteral("%1.%2Z").arg(seconds).arg(micro % 1'000'000, 6, 10, QChar(u'0')).toStdString();
 }
 
+// The recordings of earlier starts become private too.
 QString unusedRecordingPath(const NodeOptions& options)
 {
     const auto name =
@@ -31,6 +33,7 @@ QString unusedRecordingPath(const NodeOptions& options)
             QStringLiteral("%1/%2-%3.raftlog").arg(options.recordings, name, QString::number(number));
         if (!QFile::exists(path))
             return path;
+        storage::makePrivate(path);
     }
 }
 
@@ -42,12 +45,12 @@ NodeRecorder::~NodeRecorder()
 }
 
 Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& raft, const Restored& restored,
-                               const std::string& disk, StateMachine& scratch)
+                               const std::string& disk, AddressBook& scratch)
 {
     using enum trace::Known;
     m_node = options.id;
-    m_recordsClients = !options.stateMachine
-        && !options.plainLog; // the monitor would judge the replies as those of a key-value store
+    // The monitor judges the replies as those of a key-value store.
+    m_recordsClients = options.stateMachine && scratch.wrapsKeyValueStore();
     trace::KnownFacts known{Terms,        Roles,  Logs,  Commits, Progress,
                             StateMachine, Timers, Disks, Rules,   Reasons};
     if (m_recordsClients)
@@ -69,7 +72,10 @@ Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& ra
 
     if (auto made = files::makeFolder(options.recordings.toStdString()); !made)
         return made;
-    auto file = trace::FileWriter::create(unusedRecordingPath(options).toStdString(), header);
+    const QString path = unusedRecordingPath(options);
+    if (auto made = storage::createPrivate(path); !made) // The writer keeps its permissions.
+        return made;
+    auto file = trace::FileWriter::create(path.toStdString(), header);
     if (!file)
         return file.error();
     m_file = std::move(*file);

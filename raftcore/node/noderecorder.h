@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/addressbook.h"
 #include "raftcore/node/nodeoptions.h"
 #include "raftcore/trace/file.h"
 
@@ -19,13 +20,12 @@ public:
 
     // Creates a new file in `options.recordings`. `scratch` is an unused state machine.
     Result<Ok> start(const NodeOptions& options, const RaftOptions& raft, const Restored& restored,
-                     const std::string& disk, StateMachine& scratch);
+                     const std::string& disk, AddressBook& scratch);
     bool isOn() const { return m_file != nullptr; }
     Time now() const; // the recording's clock, which never stands still
 
     void record(trace::EventBody body);
     void observe(const Observation& observation, Time nodeTime);
-    void ignoreClients() { m_recordsClients = false; }
     void requested(ClientRequest& request);
     void answered(std::uint64_t serial, const Answer& answer);
     // Call it before anything leaves the node, so that a killed process has recorded all that others saw of it.

@@ -56,7 +56,8 @@ void OperatorLog::rejected(Time now, const UdpAddress& from, const wire::Rejecti
         tr("Rejected a datagram from %1 (%2: %3).")
             .arg(from.toString(), QString::fromStdString(cause), QString::fromStdString(rejection.detail));
     if (rejection.cause == wire::Cause::BadMac)
-        line += u' ' + tr("Give all members the same key.");
+        line += u' ' + tr("Give all members the same key. Members without one must all run under one user, and none of them "
+                 "a release before 0.10.0.");
     else if (rejection.cause == wire::Cause::WrongReceiver)
         line += u' ' + tr("The sender has this node's address for another member.");
     write(line);
@@ -99,6 +100,14 @@ void OperatorLog::noMember(Time now, const NodeId& sender, const UdpAddress& fro
 {
     if (isDue(now, "member " + sender.toString()))
         write(tr("Rejected a datagram from %1 at %2, because it is not a member yet, or was removed.")
+                  .arg(nameOf(sender), from.toString()));
+}
+
+void OperatorLog::earlierRelease(Time now, const NodeId& sender, const UdpAddress& from)
+{
+    if (isDue(now, "release " + sender.toString()))
+        write(tr("Rejected %1 at %2, because it runs a release before 0.9.0. Stop all members, upgrade them, "
+                 "and start them again.")
                   .arg(nameOf(sender), from.toString()));
 }
 
@@ -171,12 +180,6 @@ void OperatorLog::restoredFileTaken()
            "the next start."));
 }
 
-void OperatorLog::sourceUnchecked()
-{
-    write(tr("Warning: the source of this restore may lack writes, because its -wal or .witness file is "
-             "missing or damaged."));
-}
-
 void OperatorLog::sourceOfOtherName(const std::string& cluster)
 {
     write(tr("Warning: the source of this restore is from a cluster named %1. Check that it ran the same "
@@ -184,24 +187,11 @@ void OperatorLog::sourceOfOtherName(const std::string& cluster)
               .arg(QString::fromStdString(cluster)));
 }
 
-void OperatorLog::sourceHasLeft(const NodeId& source)
+void OperatorLog::entriesLacking(const NodeId& sender, Index first, Index last)
 {
-    write(
-        tr("Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or "
-           "had not joined it yet. If a member's file is left, restore that one instead.")
-            .arg(nameOf(source)));
-}
-
-void OperatorLog::entriesLacking(const NodeId& sender, bool isEarlierRelease, Index first, Index last)
-{
-    QString line =
-        tr("Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value "
-           "commands are lost here. This node keeps its entries before %2.")
-            .arg(nameOf(sender), QString::number(first.value()), QString::number(last.value()));
-    if (isEarlierRelease)
-        line += u' '
-            + tr("%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.").arg(nameOf(sender));
-    write(line);
+    write(tr("Warning: the snapshot of %1 has none of the entries %2 to %3, because an earlier release has "
+             "discarded them. This node keeps its entries before %2.")
+              .arg(nameOf(sender), QString::number(first.value()), QString::number(last.value())));
 }
 
 void OperatorLog::snapshotLacksEntries(Time now, const NodeId& sender)
@@ -209,26 +199,27 @@ void OperatorLog::snapshotLacksEntries(Time now, const NodeId& sender)
     if (isDue(now, "snapshot " + sender.toString()))
         write(
             tr("This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind "
-               "until another member leads. If %1 has run with the option stateMachine, start it without "
-               "that "
-               "option, with a new file and lostFile.")
+               "until another member leads. If only %1 has run with the option stateMachine, start it without "
+               "that option, with a new file and lostFile.")
                 .arg(nameOf(sender)));
 }
 
 void OperatorLog::machinesDiffer(Time now, const NodeId& member, bool hasOwnMachine)
 {
     if (isDue(now, "machine"))
-        write(tr("%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most "
-                 "voters agree, this node takes no snapshots.")
+        write(tr("%1 has the option stateMachine, and %2 does not. Give all members the same one. Until "
+                 "then, this node takes no snapshots.")
                   .arg(hasOwnMachine ? m_self : nameOf(member), hasOwnMachine ? nameOf(member) : m_self));
 }
 
-void OperatorLog::storeKeepsEntries()
+void OperatorLog::storeKeepsEntries(Time now, std::uint64_t bytes, std::uint64_t limit)
 {
-    write(tr(
-        "This cluster holds both key-value commands and other entries. Snapshots keep the other entries, "
-        "and discard the commands, even one such as \"get milk\". If the cluster is meant to be a log, set "
-        "the option plainLog."));
+    if (isDue(now, "store"))
+        write(tr("This cluster was founded as a key-value store. It keeps every entry, and refuses appends "
+                 "once it is full. It has %1 of %2 bytes. Give all members a stateMachine that returns a "
+                 "KeyValueMachine, or give them plainLog if the cluster is meant to be a log.")
+                  .arg(bytes)
+                  .arg(limit));
 }
 
 void OperatorLog::plainLogAwaitsMachine(Time now, const NodeId& member)
@@ -236,15 +227,7 @@ void OperatorLog::plainLogAwaitsMachine(Time now, const NodeId& member)
     if (isDue(now, "plain log machine"))
         write(tr("The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that "
                  "option "
-                 "there, or start this node without plainLog. Until then, it takes no snapshots.")
-                  .arg(nameOf(member)));
-}
-
-void OperatorLog::plainLogAwaitsUpgrade(Time now, const NodeId& member)
-{
-    if (isDue(now, "plain log upgrade"))
-        write(tr("The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until "
-                 "then, this node takes no snapshots.")
+                 "there, or start this node without plainLog.")
                   .arg(nameOf(member)));
 }
 
@@ -252,7 +235,7 @@ void OperatorLog::plainLogAwaitsEmptyStore(Time now, const std::function<std::st
 {
     if (isDue(now, "plain log store"))
         write(tr("The cluster is not a plain log yet, because its store has keys, such as %1. Delete them "
-                 "with del, or start this node without plainLog. Until then, it takes no snapshots.")
+                 "with del, or start this node without plainLog.")
                   .arg(QString::fromStdString(wire::printable(firstKey()))));
 }
 
@@ -267,7 +250,7 @@ void OperatorLog::soleVoterRecovers(Time now)
 {
     if (isDue(now, "sole voter"))
         write(tr("This node cannot recover, because its file names no other voter. If members were added "
-                 "later, start them. Otherwise stop this node, and restore a new cluster from its file."));
+                 "later, start them. Otherwise stop this node, and restore a new cluster from its file, with lostFile."));
 }
 
 void OperatorLog::lostFileIgnored()

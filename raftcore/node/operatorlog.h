@@ -25,6 +25,7 @@ public:
     void rejected(Time now, const UdpAddress& from, const wire::Rejection& rejection);
     void wrongAddress(Time now, const NodeId& sender, const UdpAddress& from, const UdpAddress& expected);
     void noMember(Time now, const NodeId& sender, const UdpAddress& from);
+    void earlierRelease(Time now, const NodeId& sender, const UdpAddress& from);
     void otherCluster(Time now, const NodeId& sender, const UdpAddress& from);
     void otherFounders(Time now, const NodeId& sender, const UdpAddress& from);
     void otherHistory(Time now, const NodeId& sender, const UdpAddress& from);
@@ -37,9 +38,7 @@ public:
     void ownDiskLost(const NodeId& witness);
     void ownDiskOutdated(const NodeId& witness);
     void restoredFileTaken();
-    void sourceUnchecked(); // of a restore
-    void sourceOfOtherName(const std::string& cluster);
-    void sourceHasLeft(const NodeId& source);
+    void sourceOfOtherName(const std::string& cluster); // of a restore
     void couldFoundAgain();
     void soleVoterRecovers(Time now);
     void lostFileIgnored();
@@ -56,13 +55,12 @@ public:
     void forcingRepeated(Time now);
     void forcingIgnored();
     void removed();
-    void plainLogAwaitsUpgrade(Time now, const NodeId& member);
     void plainLogAwaitsEmptyStore(Time now, const std::function<std::string()>& firstKey);
     void plainLogAwaitsMachine(Time now, const NodeId& member);
-    void storeKeepsEntries();
+    void storeKeepsEntries(Time now, std::uint64_t bytes, std::uint64_t limit);
     void machinesDiffer(Time now, const NodeId& member, bool hasOwnMachine);
     void snapshotLacksEntries(Time now, const NodeId& sender);
-    void entriesLacking(const NodeId& sender, bool isEarlierRelease, Index first, Index last);
+    void entriesLacking(const NodeId& sender, Index first, Index last);
     void stalled(Duration limit); // from any thread
     void resumed();
     void slowStep(Time now, Duration step);

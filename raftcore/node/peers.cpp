@@ -101,17 +101,7 @@ void Peers::send(Time now, const NodeId& to, Message message)
     const auto peer = addresses().find(to);
     if (peer == m_addresses.end())
         return;
-    // A node of 0.2.0 would give its client an empty result. An unknown outcome is at least true.
-    if (auto* result = std::get_if<ForwardResult>(&message);
-        result != nullptr && result->reason == resultTooLarge && !m_roster.takesFragments(to)) {
-        result->ok = false;
-        result->unknown = true;
-        putReason(*result, why::BadRequest{"the result is too large for this node's release"});
-    }
     Link& link = linkTo(to, now);
-    // A member of an earlier release does not know that it is rejected, and would add these entries to its own.
-    if (link.kinship == Roster::Kinship::OtherHistory && !link.history)
-        return;
     if (link.history && link.greetedTerm != m_node.replica.raft().log().lastTerm())
         sendDisks(to, now);
     FragmentSender& fragments = link.sender;
@@ -159,10 +149,9 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     m_roster.history().update(m_node.replica.raft());
     disks.history = m_roster.history().outline();
     link.greetedTerm = disks.history->last.term;
-    if (link.history && (!fits(to, link) || canVouchFor(link)))
+    if (link.history && (!fits(to, link) || m_roster.history().continues(*link.history)))
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
-    disks.keepsEntries = disks.takesReminders = true;
     disks.machine = machine();
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
@@ -224,11 +213,6 @@ void Peers::serve(Time now)
     if (!m_roster.clusterFounders().empty() && !std::exchange(m_hasFounders, true))
         m_node.replica.takeFounders(now, Configuration::ofVoters(m_roster.clusterFounders()), m_node.host);
     const Configuration& members = raft.configuration();
-    const auto allTakeFragments = [this](const std::vector<NodeId>& nodes) {
-        return std::ranges::all_of(nodes, [this](const NodeId& id) { return m_roster.takesFragments(id); });
-    };
-    m_node.replica.allowLargeBatches(allTakeFragments(members.voters) && allTakeFragments(members.outgoing)
-                                     && allTakeFragments(members.learners));
     if (m_tickDue <= now)
         tick(now);
     if (m_disksDue <= now) {
@@ -292,7 +276,7 @@ void Peers::adviseWithoutLeader(Time now)
     const auto isStranger = [&](const NodeId& id) {
         using enum Roster::Kinship;
         const std::optional<Roster::Kinship> kinship = kinshipSince(id, now - maxSilence);
-        if (kinship != OtherHistory || !m_links.at(id).history)
+        if (kinship != OtherHistory)
             return kinship == OtherCluster || kinship == Unproven;
         // An epoch without a commit has no data of its own.
         return hasCommittedInEpoch(*m_links.at(id).history)
@@ -325,8 +309,7 @@ void Peers::adviseWithoutLeader(Time now)
 bool Peers::isRunning(const NodeId& member, Time now) const
 {
     return isPresent(member, now)
-        || (wasHeardSince(member, now - maxSilence)
-            && (m_links.at(member).history || m_links.at(member).kinship == Roster::Kinship::OtherHistory));
+        || (wasHeardSince(member, now - maxSilence) && m_links.at(member).history);
 }
 
 bool Peers::isPresent(const NodeId& member, Time now) const
@@ -349,12 +332,11 @@ bool Peers::hearsMajority(Time now) const
     return !members.voters.empty() && quorumState(members, isThere) == QuorumState::Won;
 }
 
-// A member of 0.2.0 sends no greetings.
 bool Peers::canBeElected(Time now) const
 {
     const std::vector<NodeId> unfit = unfitMembers(now);
     const auto mayAnswer = [&](const NodeId& id) {
-        return (isRunning(id, now) && std::ranges::count(unfit, id) == 0) || !m_roster.takesFragments(id);
+        return isRunning(id, now) && std::ranges::count(unfit, id) == 0;
     };
     return quorumState(m_node.replica.raft().configuration(), mayAnswer) == QuorumState::Won;
 }
@@ -381,10 +363,8 @@ bool Peers::noteForcing(Time now)
 void Peers::watchSilence(const NodeId& member, Time now)
 {
     const auto address = addresses().find(member);
-    // A follower of 0.2.0 speaks only to its leader.
-    const bool isExpected = m_roster.takesFragments(member) || m_node.replica.raft().role() == Role::Leader;
     const bool isMember = m_node.replica.raft().configuration().isMember(m_node.options.id);
-    if (!isMember || member == m_node.options.id || address == m_addresses.end() || !isExpected)
+    if (!isMember || member == m_node.options.id || address == m_addresses.end())
         return;
     Link& link = linkTo(member, now);
     if (now - link.heardAt >= maxSilence && !std::exchange(link.isReportedSilent, true))
@@ -436,23 +416,13 @@ std::optional<wire::Machine> Peers::machineOf(const NodeId& node) const
     return mayBeOfCluster ? link->second.machine : std::nullopt;
 }
 
-std::optional<NodeId> Peers::findRunning(
-    Time now, const std::function<bool(std::optional<wire::Machine>)>& matches) const
+std::optional<NodeId> Peers::findRunning(Time now, const std::function<bool(wire::Machine)>& matches) const
 {
     for (const auto& [peer, link] : m_links) {
-        // A node of 0.2.0 sends no greeting, so it is never judged.
-        const bool isOfCluster =
-            link.kinship == Roster::Kinship::SameCluster || (!link.kinship && !link.keepsEntries);
-        if (isOfCluster && matches(link.machine) && wasHeardSince(peer, now - maxSilence))
+        if (link.machine && matches(*link.machine) && isPresent(peer, now))
             return peer;
     }
     return std::nullopt;
-}
-
-bool Peers::keepsEntries(const NodeId& peer) const
-{
-    const auto link = m_links.find(peer);
-    return link != m_links.end() && link->second.keepsEntries;
 }
 
 Term Peers::termAt(Index index)
@@ -480,16 +450,6 @@ std::vector<std::string> Peers::unloggedMoves() const
 void Peers::greet(const NodeId& peer, Time now)
 {
     greetAgain(now, linkTo(peer, now), peer, true);
-}
-
-std::optional<NodeId> Peers::memberThatKeepsNothing() const
-{
-    for (const auto& [peer, link] : m_links) {
-        if (!link.start.disk.empty() && !link.keepsEntries
-            && m_node.replica.raft().configuration().isMember(peer))
-            return peer;
-    }
-    return std::nullopt;
 }
 
 bool Peers::wasHeardSince(const NodeId& peer, Time time) const

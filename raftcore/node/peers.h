@@ -52,8 +52,8 @@ public:
     void storeChanges(Time now); // of the notes
     void logChanged() { m_areAddressesStale = true; }
 
+    const Roster& roster() const { return m_roster; }
     const std::string& identity() const { return m_roster.identity(); }
-    bool wasRestored() const { return m_roster.wasRestored(); }
     const Addresses& addresses();
     std::uint64_t addressesVersion() const
     {
@@ -80,15 +80,15 @@ public:
     // For MachineChoice.
     wire::Machine machine() const
     {
-        return {m_node.options.stateMachine != nullptr, m_roster.isMachineFixed()};
+        const bool isOwn = m_node.options.stateMachine != nullptr;
+        return {isOwn, m_roster.hasOwnMachine() == isOwn};
     }
     void fixMachine(Time now);
     std::optional<wire::Machine> machineOf(
         const NodeId& node) const; // as it said last, unless it is a stranger
-    // The first peer of this cluster that is running and `matches`. An earlier release names no machine.
-    std::optional<NodeId> findRunning(Time now,
-                                      const std::function<bool(std::optional<wire::Machine>)>& matches) const;
-    bool keepsEntries(const NodeId& peer) const;
+    // The first peer of this cluster that is running and `matches`.
+    std::optional<NodeId> findRunning(Time now, const std::function<bool(wire::Machine)>& matches) const;
+    static bool hasHeardAllRunning(Time now) { return now >= greetingTime; }
     // Whether this node prefers its own results to those of a leader with the other choice.
     void preferOwnResults(bool prefers) { m_prefersOwnResults = prefers; }
 
@@ -97,7 +97,6 @@ public:
     // For the administrator.
     std::vector<std::string> unloggedMoves() const; // the entries that would store NodeOptions::movedMembers
     void greet(const NodeId& peer, Time now);       // asks for its Disks, unless it has just done so
-    std::optional<NodeId> memberThatKeepsNothing() const; // It ran an earlier release when it was last heard.
     bool wasHeardSince(const NodeId& peer, Time time) const;
     std::optional<Roster::Kinship> kinshipSince(const NodeId& peer, Time time) const;
     Time clock() const { return m_node.io.clock(); }
@@ -132,14 +131,11 @@ private:
         bool isReportedSilent = false;
         Term greetedTerm{};                     // in which this node's log ended at its last greeting
         std::uint64_t peerClock = 0;            // of the newest Disks of that start, which gave the rest
-        std::optional<wire::History> history{}; // if the peer sends one, and has this node's identity
+        std::optional<wire::History> history{}; // if the peer has this node's identity
         std::optional<wire::Verdict> verdict{}; // on this node
         std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
         bool declines = false;
-        bool keepsEntries = false;
-        bool takesReminders = false;
         std::optional<wire::Machine> machine{};
-        bool knewFormerDisk = false; // of this node
         std::optional<Term> provesAfter{};
         bool wasUnproven = false;                 // at the last tick
         std::optional<UdpAddress> otherAddress{}; // from which a greeting came that fits this node's history
@@ -166,25 +162,24 @@ private:
     // peershistories.cpp
     bool fits(const NodeId& peer, const Link& link) const;
     bool isProven(const Link& link) const;
-    bool canVouchFor(const Link& link) const;
     Roster::Kinship compareHistories(const NodeId& peer, const Link& link) const;
     Roster::Kinship meetHistory(Time now, Link& link, const NodeId& peer);
     void enterEpoch(Time now, const wire::Epoch& epoch);
     void reviewHistories(Time now);
-    std::map<NodeId, wire::History> runningLogs(
-        Time now) const;                                // with this node's, and none of an earlier release
+    std::map<NodeId, wire::History> runningLogs(Time now) const; // with this node's
     std::optional<NodeId> newestMember(Time now) const; // none if each running log has a newer one
     std::optional<NodeId> superseder(const wire::Epoch& epoch, Time now) const;
     static bool isOutlined(const Link& link, const Message& message);
 
     // peersreceiving.cpp
+    void turnAwayEarlierRelease(Time now, const NodeId& sender, const UdpAddress& from);
     bool admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from);
     bool showsMove(Time now, const wire::Envelope& envelope, const Message& body, const UdpAddress& from);
     void refuse(const NodeId& peer, const UdpAddress& address, bool asks);
     void turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, bool isLeader,
                   const UdpAddress& from);
     void meetStart(Time now, Link& link, const wire::Envelope& envelope);
-    bool isOpen(Time now, Link& link, const wire::Envelope& envelope);
+    bool isOpen(const Link& link, const wire::Envelope& envelope);
     bool trusts(Time now, const wire::Envelope& envelope);
     void greetAgain(Time now, const Link& link, const NodeId& peer, bool asks);
     void stopIfStray(Time now, const Link& link, const NodeId& leader);

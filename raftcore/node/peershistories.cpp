@@ -23,20 +23,8 @@ bool Peers::fits(const NodeId& peer, const Link& link) const
         return false;
     if (link.history->epoch.number >= own.epoch().number || link.history->last <= own.epoch().forcedLog)
         return true;
-    // An earlier release keeps no epoch. The peer may have run one since it was accepted, or have got its whole log from
-    // a leader that runs one.
-    const auto runsEarlierRelease = [](const auto& each) {
-        return each.second.kinship == Roster::Kinship::SameCluster && !each.second.last;
-    };
-    return m_roster.knows(peer, link.start.disk)
-        || (!link.knewFormerDisk && std::ranges::any_of(m_links, runsEarlierRelease));
-}
-
-// Release 0.5.0 gives no proofs and asks for none. Within one epoch, it is believed as it believes others.
-bool Peers::canVouchFor(const Link& link) const
-{
-    const LogHistory& own = m_roster.history();
-    return own.continues(*link.history) || (!link.provesAfter && link.history->epoch == own.epoch());
+    // A file of 0.4.0 or earlier has no epoch, even if its node was accepted in this one.
+    return m_roster.knows(peer, link.start.disk);
 }
 
 // Whether neither log has gone on without the other's newest commit.
@@ -48,19 +36,16 @@ bool Peers::isProven(const Link& link) const
         return false;
     // The verdict may be on an earlier state of this log, or on the log of a file that this one has replaced.
     const bool isVouchedFor = link.verdict && link.verdict->fits && link.verdict->last >= own.committed()
-        && link.verdict->last <= own.last() && (link.provesAfter || link.history->epoch == own.epoch());
-    return canVouchFor(link) && (isVouchedFor || own.isContinuedBy(*link.history));
+        && link.verdict->last <= own.last();
+    return own.continues(*link.history) && (isVouchedFor || own.isContinuedBy(*link.history));
 }
 
 // SameCluster with a peer of a later epoch means that this node may enter that epoch.
 Roster::Kinship Peers::compareHistories(const NodeId& peer, const Link& link) const
 {
     using enum Roster::Kinship;
-    // A member of 0.4.0 shows no history. It was left out if it is older than the disk id that this node took for the
-    // epoch, and no node has accepted it since.
-    if (!link.history)
-        return epoch() > 0 && link.knewFormerDisk && !m_roster.knows(peer, link.start.disk) ? OtherHistory
-                                                                                            : SameCluster;
+    if (!link.history) // One of the two has no identity yet.
+        return SameCluster;
     const LogHistory& own = m_roster.history();
     const bool isJudged = link.verdict && link.verdict->last == own.last();
     if (!fits(peer, link) || (isJudged && !link.verdict->fits))
@@ -113,16 +98,13 @@ void Peers::enterEpoch(Time now, const wire::Epoch& epoch)
     // that an empty file has replaced another.
     if (std::exchange(m_isForced, false) || (isReturn && isEmpty))
         m_node.replica.beginRecovery(now, m_node.host);
-    // A member of an earlier release cannot ask to enter, so it is included if it is there.
-    m_roster.enterEpoch(epoch,
-                        [&](const NodeId& id) { return isPresent(id, now) && !m_links.at(id).history; });
+    m_roster.enterEpoch(epoch);
     // What the members remember of this file belongs to the former epoch. An empty log is on a new disk anyway.
     if (!isEmpty || isReturn)
         renameOwnDisk();
     m_node.keepAlive.clear();
     for (auto& [peer, link] : m_links) {
-        if (link.history || !isPresent(peer, now))
-            link.kinship.reset();
+        link.kinship.reset();
         if (isReturn)
             link.verdict.reset();
     }

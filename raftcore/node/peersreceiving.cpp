@@ -49,14 +49,6 @@ std::vector<std::pair<Index, Term>> entriesOfLeader(const wire::LogPoint& commit
     return entries;
 }
 
-bool holdsData(const Log& log)
-{
-    bool holds = !log.baseIndex().isZero();
-    for (Index index = log.firstIndex(); !holds && log.contains(index); index = index.next())
-        holds = log.at(index)->type != EntryType::NoOp;
-    return holds;
-}
-
 } // namespace
 
 void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
@@ -69,6 +61,9 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     const wire::Envelope& envelope = whole != nullptr ? whole->envelope : piece->envelope;
     const auto* disks = piece != nullptr ? std::get_if<wire::Disks>(&piece->body) : nullptr;
     const bool isLeader = whole != nullptr && isFromLeader(whole->body);
+    // Before 0.4.0, an envelope had no identity. Later releases differ only in the greeting, which must come first.
+    if (envelope.identity.empty() || (disks != nullptr && disks->isOfEarlierRelease))
+        return turnAwayEarlierRelease(now, envelope.src, from);
     if (disks != nullptr)
         checkSoleVoter(now, envelope, *disks);
     if (!admits(now, envelope, whole != nullptr ? &whole->body : nullptr, from))
@@ -76,11 +71,11 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
 
     Link& link = linkTo(envelope.src, now);
     link.heardAt = now;
-    if (std::exchange(link.isReportedSilent, false))
+    if ((disks != nullptr || link.start.sent(envelope)) && std::exchange(link.isReportedSilent, false))
         m_node.log.answersAgain(envelope.src);
     if (disks != nullptr)
         return takeDisks(now, link, envelope, *disks, from);
-    if (!isOpen(now, link, envelope)) {
+    if (!isOpen(link, envelope)) {
         greetAgain(now, link, envelope.src, true);
         if (isLeader)
             stopIfStray(now, link, envelope.src);
@@ -93,6 +88,13 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     } else {
         link.sender.acknowledge(std::get<wire::FragmentReceived>(piece->body), now);
     }
+}
+
+void Peers::turnAwayEarlierRelease(Time now, const NodeId& sender, const UdpAddress& from)
+{
+    m_node.log.earlierRelease(now, sender, from);
+    if (addresses().contains(sender))
+        linkTo(sender, now).isReportedSilent = true; // That line would name other causes.
 }
 
 // ---------------------------------------------------------------- the address
@@ -181,9 +183,8 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
     m_node.log.wrongAddress(now, envelope.src, from, known->second);
     if (disks != nullptr) {
         const LogHistory& own = m_roster.history();
-        const bool fits = disks->history
-            ? disks->history->epoch == own.epoch() && !own.contradicts(*disks->history)
-            : epoch() == 0;
+        const bool fits =
+            disks->history && disks->history->epoch == own.epoch() && !own.contradicts(*disks->history);
         linkTo(envelope.src, now).otherAddress = fits ? std::optional(from) : std::nullopt;
     }
 }
@@ -191,7 +192,7 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
 void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
 {
     wire::Disks refusal;
-    refusal.refuses = refusal.keepsEntries = refusal.takesReminders = true;
+    refusal.refuses = true;
     refusal.asks = asks;
     if (m_codec.encodeAny(envelopeTo(peer, 0), refusal, m_datagram))
         m_node.io.send(m_datagram, address);
@@ -210,24 +211,13 @@ void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
     link.verdict.reset();
     link.provesAfter.reset();
     link.machine.reset();
-    link.keepsEntries = false;
     link.sender.startOver(now);
 }
 
-bool Peers::isOpen(Time now, Link& link, const wire::Envelope& envelope)
+bool Peers::isOpen(const Link& link, const wire::Envelope& envelope)
 {
-    const bool statesDisk = envelope.diskState != wire::DiskState::Unstated;
-    const bool answersGreetings = statesDisk && !envelope.identity.empty();
-    if (!answersGreetings && !link.start.sent(envelope)) {
-        meetStart(now, link, envelope);
-        sendDisks(envelope.src, now);
-    }
-    if (!m_roster.sharesIdentity(envelope, m_node.replica.raft().log()) || !link.start.sent(envelope))
-        return false;
-    if (link.kinship || answersGreetings)
-        return link.kinship == Roster::Kinship::SameCluster;
-    // A node of 0.2.0 sends no Disks. One of 0.3.0 sends them once a second, but only to the members that it knows.
-    return !statesDisk || m_roster.knows(envelope.src, envelope.disk) || now - link.metAt > maxSilence;
+    return m_roster.sharesIdentity(envelope, m_node.replica.raft().log()) && link.start.sent(envelope)
+        && link.kinship == Roster::Kinship::SameCluster;
 }
 
 bool Peers::trusts(Time now, const wire::Envelope& envelope)
@@ -253,15 +243,15 @@ void Peers::stopIfStray(Time now, const Link& link, const NodeId& leader)
     const bool hasMajority = isSoleVoter() ? !m_node.replica.raft().hasForgotten() : hearsMajority(now);
     if (now < patience || hasLeader(now, patience) || hasMajority)
         return;
-    const bool isStray = link.kinship == Roster::Kinship::OtherCluster
-        || (link.kinship == Roster::Kinship::OtherHistory && link.history);
+    const bool isStray =
+        link.kinship == Roster::Kinship::OtherCluster || link.kinship == Roster::Kinship::OtherHistory;
     if (isStray && !holdsData(m_node.replica.raft().log()))
         m_node.host.failed(OperatorLog::strayWithoutData(leader));
     else if (link.kinship == Roster::Kinship::OtherCluster)
         m_node.host.failed(OperatorLog::strayFile(leader));
     else if (link.kinship == Roster::Kinship::OtherFounders)
         m_node.host.failed(OperatorLog::strayFounders(leader));
-    else if (link.kinship == Roster::Kinship::OtherHistory && link.history)
+    else if (link.kinship == Roster::Kinship::OtherHistory)
         m_node.host.failed(OperatorLog::strayHistory(leader, link.history->epoch.number > epoch()));
 }
 
@@ -271,7 +261,6 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
     using enum Roster::Kinship;
     if (!link.start.sent(envelope))
         meetStart(now, link, envelope);
-    link.keepsEntries = disks.keepsEntries; // A refusal shows the sender's release too.
     Roster::Kinship kinship = m_roster.meet(envelope, disks, m_node.replica.raft());
     if (kinship == SameAfterDiscard) {
         m_node.keepAlive.clear();
@@ -292,10 +281,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
         link.machine = disks.machine;
-        link.takesReminders = disks.takesReminders;
         link.provesAfter = disks.provesAfter;
-        link.knewFormerDisk =
-            disks.seen && (disks.seen->disk != m_roster.own().disk || !disks.seen->formerDisks.empty());
     }
     if (kinship == SameCluster)
         kinship = meetHistory(now, link, envelope.src);
@@ -409,10 +395,8 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         return m_node.host.failed(OperatorLog::strayEntries(envelope.src, *lost));
     storeChanges(
         now); // The file must name the cluster and the sender before it holds their entries or a vote.
-    if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm()) {
+    if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm())
         m_leaderHeardAt = now;
-        m_node.replica.allowReminders(link.takesReminders);
-    }
     if (m_node.recorder.isOn())
         m_node.recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
     // After a forced recovery, a follower may have committed more than its leader holds. Raft would ignore its replies for good, and

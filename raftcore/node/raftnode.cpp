@@ -4,6 +4,7 @@
 #include "raftcore/node/newcluster.h"
 #include "raftcore/node/readerthreads.h"
 #include "raftcore/node/udpnode.h"
+#include "raftcore/node/userkey.h"
 #include "raftcore/storage/backup.h"
 
 #include <QCoreApplication>
@@ -26,6 +27,9 @@ Result<Ok> check(const NodeOptions& options)
 {
     if (options.id.isEmpty() || !options.members.contains(options.id))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The node's own id must be among the members."));
+    if (options.file.isEmpty())
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The option file is required: it names the node's database. With \":memory:\", "
+                                                   "the node has no database, and loses all entries when it stops."));
     if (!wire::isName(options.cluster))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The cluster name must have 1 to 40 printable characters and no spaces."));
     if (options.cookie >= Term::limit)
@@ -48,6 +52,11 @@ Result<Ok> check(const NodeOptions& options)
     Addresses addresses = options.movedMembers;
     addresses.insert(options.members.begin(), options.members.end());
     for (const auto& [id, address] : addresses) {
+        if (!id.isValid()) {
+            return Error{QCoreApplication::translate("RaftNode", "The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII "
+                                                                 "characters, without spaces, quotation marks or backslashes.")
+                             .arg(QString::fromStdString(wire::printable(id.view()))).toStdString()};
+        }
         if (address.host.isNull()) {
             return Error{QCoreApplication::translate("RaftNode", "%1 has no IP address. Use UdpAddress::resolve() for a host name.")
                              .arg(QString::fromStdString(id.toString())).toStdString()};
@@ -210,6 +219,16 @@ NodeChannel::~NodeChannel()
         request.done(RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
 }
 
+// A pointer to `context` could dangle at any moment in another thread. Qt ends a connection under a lock of its own.
+std::shared_ptr<void> NodeChannel::callWhenReleased(QObject* context, std::function<void()> call)
+{
+    auto trigger = std::make_shared<QObject>();
+    trigger->moveToThread(nullptr); // Any thread may then destroy it.
+    if (context != nullptr)
+        connect(trigger.get(), &QObject::destroyed, context, std::move(call), Qt::QueuedConnection);
+    return trigger;
+}
+
 NodeId NodeChannel::node() const { return m_impl->id; }
 UdpAddress NodeChannel::address() const { return m_impl->address; }
 
@@ -316,9 +335,15 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
     }
     if (const Result<Ok> fair = check(options); !fair)
         return fair.error();
+    if (options.key.isEmpty()) {
+        const Result<QByteArray> key = userKey();
+        if (!key)
+            return key.error();
+        options.key = *key;
+    }
     auto impl = std::make_unique<NodeChannel::Impl>();
     impl->id = options.id;
-    impl->file = options.file.isEmpty() ? QString() : QFileInfo(options.file).absoluteFilePath();
+    impl->file = options.file == NodeOptions::inMemory ? QString() : QFileInfo(options.file).absoluteFilePath();
     impl->address = options.members.at(options.id);
     // Every entry carries this name, and a short string needs no allocation.
     const quint64 random = QRandomGenerator::system()->generate64();
@@ -352,22 +377,23 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
     if (options.members.size() > 1)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore makes a cluster of one node. List only that node as a member, and add "
                                                    "the other members once it runs."));
-    if (options.file.isEmpty())
+    if (options.file == NodeOptions::inMemory)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore needs a file to write to."));
     Restoration restoration;
     OperatorLog log(options.id, options.log);
-    const auto convert = [&](const storage::Inspected& source, bool isWhole) -> Result<storage::Inspected> {
+    const auto convert = [&](const storage::Inspected& source, bool mustBeWhole) -> Result<storage::Inspected> {
+        if (mustBeWhole && (source.meta.rejoining || hasLeftCluster(source.snapshot, source.log, NodeId(source.meta.node)))) {
+            return Error{QCoreApplication::translate("RaftNode", "it may lack writes, because %1 was removed from its cluster, or had not caught "
+                                                                 "up; restore another member's file, or add the option lostFile")
+                             .arg(QString::fromStdString(source.meta.node)).toStdString()};
+        }
         QRandomGenerator& random = *QRandomGenerator::system();
         const auto sinceEpoch = std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch());
         auto cluster = makeNewCluster(source.snapshot, source.log, source.notes, options, random.generate64(), sinceEpoch);
         if (!cluster)
             return cluster.error();
-        if (!isWhole)
-            log.sourceUnchecked();
         if (source.meta.cluster != options.cluster)
             log.sourceOfOtherName(source.meta.cluster);
-        if (const NodeId owner(source.meta.node); hasLeftCluster(source.snapshot, source.log, owner))
-            log.sourceHasLeft(owner);
         restoration = {cluster->identity, source.log.lastIndex(), cluster->indexShift};
         storage::Inspected file;
         // It counts as started once, so that lostFile does not take it for an empty one.

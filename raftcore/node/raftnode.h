@@ -55,7 +55,7 @@ public:
 
     // Any thread but the node's, because it waits. Copies the node's database into the new file `path` while the node runs,
     // and returns the index of its last entry. The copy has every write that was acknowledged before this call, so it fails
-    // without a leader. The copy has the database's permissions. RaftNode::restore() makes a cluster of it.
+    // without a leader. Only its owner can read it. RaftNode::restore() makes a cluster of it.
     Result<Index> backUp(const QString& path);
 
     // Any thread. Prefer RaftNode::restore(). This restarts a cluster that stopped because more than half of its nodes lost their
@@ -64,6 +64,9 @@ public:
     // a majority of the voters is running, and does nothing if they have a leader, a running member has a newer log, or this
     // node was removed. NodeOptions::log says which. Do not call it at every start.
     void forceRecovery();
+
+    // Once the last copy of the result is gone, in any thread, the event loop of `context` runs `call`, unless `context` is gone.
+    static std::shared_ptr<void> callWhenReleased(QObject* context, std::function<void()> call);
 
     NodeId node() const;
     UdpAddress address() const;
@@ -93,7 +96,7 @@ public:
     static Result<std::unique_ptr<NodeChannel>> spinUp(NodeOptions options);
 
     // Makes a new cluster from `from`, which is a backup or the database of a stopped node, and is not changed. The
-    // cluster has that state and those sessions, a new identity, and `options.id` as its only member. This only writes
+    // cluster has that state and those entries, no session, a new identity, and `options.id` as its only member. This only writes
     // `options.file`, whole or not at all, where no file of that node may be. Then start the node with spinUp() and `joins`,
     // so that it cannot found an empty cluster if it loses its file.
     static Result<Restoration> restore(const QString& from, const NodeOptions& options);

@@ -33,6 +33,15 @@ Why beginsAt(Index first)
     return why::BadRequest{"the log begins at index " + std::to_string(first.value())};
 }
 
+// A response holds its entries twice, as bytes and decoded, and needs about 200 bytes beside each.
+constexpr std::uint64_t maxRangeIndexes = 500'000, maxRangeBytes = 256U << 20U;
+
+Why readInPages()
+{
+    return why::BadRequest{"a response holds at most 500,000 indexes and 256 MiB; read the log in pages, with "
+                           "IndexRange::toEnd(from, count, bytes)"};
+}
+
 // The log ends at `end`, before the range does. False if the range must be refused.
 bool shortenTo(RangeRequest& range, Index end)
 {
@@ -73,6 +82,25 @@ void Replica::endPage(Pending& pending) const
     }
 }
 
+// Whether the range up to `last` exceeds a response. The entries after `ownUpTo` are those that were fetched.
+bool Replica::isTooLarge(const Pending& pending, Index ownUpTo, Index last) const
+{
+    const Index from = std::get<RangeRequest>(pending.request.body).from;
+    if (!isEmbedded())
+        return false;
+    if (distance(from.previous(), last) > maxRangeIndexes)
+        return true;
+    std::uint64_t bytes = 0;
+    m_committed.forEach(m_raft.log(), from, ownUpTo, [&bytes](const LogArchive::Item& item) {
+        bytes += item.value.value_or("").size();
+        return true;
+    });
+    const RequestAccepted& fetched = pending.fetched;
+    for (std::size_t k = 0; k < fetched.entries.size() && fetched.indexes[k] <= last; ++k)
+        bytes += fetched.indexes[k] > ownUpTo ? fetched.entries[k]->data.size() : 0;
+    return bytes > maxRangeBytes;
+}
+
 // This node has applied the whole range, or all that was committed when it was asked for.
 void Replica::answerRange(PendingMap::iterator it, ReplicaHost& host)
 {
@@ -93,7 +121,7 @@ RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
     // As much as a leader has on its way to one follower.
     constexpr std::size_t bytesInFragments = 256U << 10U;
     const Log& log = m_raft.log();
-    const std::size_t maxBytes = m_raft.allowsLargeBatches() ? bytesInFragments : m_options.maxResultBytes;
+    const std::size_t maxBytes = m_raft.options().maxBulkBytes > 0 ? bytesInFragments : m_options.maxResultBytes;
     if (!m_options.refusesUnconfirmed)
         return m_committed.read(log, range.from, range.to,
                                 {.entries = wire::mostEntries, .encodedBytes = maxBytes, .endsAtGap = true});
@@ -131,12 +159,10 @@ void Replica::rangeAnswered(Time now, PendingMap::iterator it, const ForwardResu
     auto& range = std::get<RangeRequest>(pending.request.body);
     RequestAccepted& fetched = pending.fetched;
     if (result.ok) {
-        // A leader of an earlier release names no beginning, and sends the values of skipped batches too. This node
-        // then waits for its own copy.
         const Index next = fetched.lastIndex.next();
-        const bool isNext = result.numbers.empty()
-            ? !isEmbedded() && next + result.entries.size() == result.lastIndex.next()
-            : Index(result.numbers.front()) == next;
+        // With OldBehavior::UnconfirmedRefusals, a leader names no beginning.
+        const bool isNext = result.numbers.empty() ? next + result.entries.size() == result.lastIndex.next()
+                                                   : Index(result.numbers.front()) == next;
         if (!isNext || result.lastIndex < next || result.lastIndex > range.to
             || next + result.entries.size() > result.lastIndex.next())
             return;
@@ -159,8 +185,11 @@ void Replica::rangeAnswered(Time now, PendingMap::iterator it, const ForwardResu
         if (range.to <= readableIndex())
             return acceptRange(it, range.to, host);
     }
-    if (fetched.lastIndex < range.to)
+    if (fetched.lastIndex < range.to) {
+        if (isTooLarge(pending, Index(), fetched.lastIndex))
+            return refuse(it, readInPages(), host);
         return forward(now, it, pending.leader, host);
+    }
     acceptRange(it, std::min(pending.fetchedFrom.previous(), range.to), host);
 }
 
@@ -171,6 +200,8 @@ void Replica::acceptRange(PendingMap::iterator it, Index ownUpTo, ReplicaHost& h
     const auto& range = std::get<RangeRequest>(it->second.request.body);
     if (range.from <= ownUpTo && !m_committed.canRead(log, range.from, range.to))
         return refuse(it, beginsAt(m_committed.firstIndex(log)), host);
+    if (isTooLarge(it->second, ownUpTo, range.to))
+        return refuse(it, readInPages(), host);
     auto readOwn = m_committed.readLater(log, range.from, ownUpTo);
     const Index last = range.to;
     const bool needsText = !isEmbedded() && !m_options.refusesUnconfirmed;

@@ -33,7 +33,7 @@ Replica::Replica(const Replica& other)
       m_numbers(other.m_numbers), m_repeatable(other.m_repeatable),
       m_leader(other.m_leader), m_leaderTerm(other.m_leaderTerm), m_heardFrom(other.m_heardFrom), m_heardAt(other.m_heardAt), m_armed(other.m_armed), m_forwards(other.m_forwards),
       m_committed(other.m_committed), m_holdsAppends(other.m_holdsAppends), m_assumedTerm(other.m_assumedTerm),
-      m_appliedTerm(other.m_appliedTerm), m_reminders(other.m_reminders), m_allowsReminders(other.m_allowsReminders),
+      m_appliedTerm(other.m_appliedTerm), m_reminders(other.m_reminders),
       m_remindedAt(other.m_remindedAt), m_guardedIn(other.m_guardedIn), m_round(other.m_round)
 {
 }
@@ -187,8 +187,7 @@ void Replica::carryOut(ReplicaHost& host)
     }
     if (isEmbedded() && m_committed.brokenInvariant() != nullptr) // A lesson may break a rule on purpose.
         host.failed(std::string("an assertion failed in the committed log: ") + m_committed.brokenInvariant());
-    const bool awaitsPlainLog = m_options.waitsForPlainLog && m_committed.mode() != CommittedLog::Mode::Plain;
-    m_raft.setBytesBetweenSnapshots(awaitsPlainLog ? UINT64_MAX : m_committed.bytesBetweenSnapshots());
+    m_raft.setBytesBetweenSnapshots(m_committed.bytesBetweenSnapshots());
     effects.clear();
     m_effects = std::move(effects);
 }
@@ -338,9 +337,33 @@ bool Replica::acceptIfDone(PendingMap::iterator it, ReplicaHost& host)
     return isDone;
 }
 
+// How many of the batch's serials stand for other values in the log. An entry that the node no longer has cannot tell.
+std::size_t Replica::countOtherValues(const Pending& pending) const
+{
+    std::vector<Index> indexes; // of the first execution of each entry; 0 if the session no longer knows it
+    for (const ForwardedEntry& entry : pending.entries) {
+        const SessionTable::Reply* reply = m_sessions.replyTo(entry.session, entry.serial);
+        indexes.push_back(reply != nullptr ? reply->index : Index());
+    }
+    std::size_t count = 0;
+    for (std::size_t first = 0, end = 0; first < indexes.size(); first = end) { // One walk serves a run of consecutive indexes.
+        for (end = first + 1; end < indexes.size() && !indexes[first].isZero() && indexes[end] == indexes[end - 1].next();)
+            ++end;
+        m_committed.forEach(m_raft.log(), indexes[first], indexes[end - 1], [&](const LogArchive::Item& item) {
+            count += item.value != pending.entries[first + distance(indexes[first], item.index)].data ? 1U : 0U;
+            return true;
+        });
+    }
+    return count;
+}
+
 void Replica::acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& host)
 {
     Pending& pending = it->second;
+    if (const std::size_t others = isEmbedded() ? countOtherValues(pending) : 0; others > 0) {
+        return reject(it, why::BadRequest{"the session has used serial " + std::to_string(pending.entries.front().serial) + " for another batch"},
+                      others == pending.entries.size() ? RequestRejected::Class::Refused : RequestRejected::Class::OutcomeUnknown, host);
+    }
     RequestAccepted accepted;
     if (const SessionTable::Reply* last = m_sessions.replyTo(pending.session, pending.entries.back().serial))
         term = termOfApplied(last->index, host);

@@ -20,7 +20,7 @@ struct ReplicaOptions {
     std::size_t maxRequests = 4'096;    // waiting at once; more are refused
     std::size_t maxResultBytes = 7'000; // of encoded entries and results in one ForwardResult
     std::uint64_t maxSessions = 1'000;  // of the whole cluster; what a RegisterRequest without a limit asks for
-    // Of the data in a batch or query, for a host that splits messages; see allowLargeBatches(). 0 = one datagram.
+    // Of the data in a batch or query, for a host that splits messages; see RaftOptions::maxBulkBytes. 0 = one datagram.
     std::size_t maxBatchBytes = 0;
     // No client uses a serial twice outside a session. A read that goes through the log is then answered from this
     // node's own log if the leader's reply is lost, as an append always is.
@@ -28,7 +28,6 @@ struct ReplicaOptions {
     // A leader appends no client's entry before it knows of a commit. It needs Rule::NoOpAtTermStart.
     bool waitsForFirstCommit = false;
     CommittedLog::Mode logMode = CommittedLog::Mode::Lab; // until an entry or a snapshot makes it a plain log
-    bool waitsForPlainLog = false; // Until then, no snapshot is due, because it could drop entries.
     std::uint64_t maxLogBytes = UINT64_MAX;
     std::string logNote{}; // CommittedLog::note(), from the disk
     // Acts as releases up to 0.7.0 did, to replay their runs: a leader refuses ranges and conditions from its own view
@@ -83,9 +82,7 @@ public:
     void takeFounders(Time now, const Configuration& founders, ReplicaHost& host); // see Raft::takeFounders
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
-    void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
     void setSnapshotCheck(Raft::SnapshotCheck check) { m_raft.setSnapshotCheck(std::move(check)); }
-    void allowReminders(bool areAllowed) { m_allowsReminders = areAllowed; } // whether the leader's release reads them
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void end(OldBehavior behavior)
     {
@@ -101,6 +98,7 @@ public:
     // that log was committed.
     void setLeaderEntries(std::vector<std::pair<Index, Term>> entries) { m_leaderEntries = std::move(entries); }
     std::optional<CommittedLog::Span> takeLoss() { return std::exchange(m_loss, std::nullopt); } // see lossSince()
+    void becomePlain() { m_committed.becomePlain(); }
     void holdAppends(Time now, bool areHeld, ReplicaHost& host); // while the cluster is about to become a plain log
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
@@ -180,11 +178,12 @@ private:
     void answerFromTable(PendingMap::iterator it, SessionTable::Standing standing, Term term, ReplicaHost& host);
     bool acceptIfDone(PendingMap::iterator it, ReplicaHost& host);
     void acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& host);
+    std::size_t countOtherValues(const Pending& pending) const;
     Term termOfApplied(Index index, ReplicaHost& host) const;
 
     std::optional<Why> reasonToRefuse(const ClientRequest& request) const;
     std::optional<Why> reasonToRefuse(const AppendRequest& append, const ClientRequest& request) const;
-    std::optional<Why> reasonOfSize(const ClientRequest& request, bool mayBeLarge) const;
+    std::optional<Why> reasonOfSize(const ClientRequest& request) const;
     std::vector<ForwardedEntry> entriesOf(const ClientRequest& request) const;
     void answerLocally(const ClientRequest& request, ReplicaHost& host) const;
     void enter(Time now, Pending pending, ReplicaHost& host);
@@ -242,6 +241,7 @@ private:
     // ranges.cpp
     Index readableIndex() const { return std::clamp(m_applied, m_raft.log().baseIndex(), m_raft.log().lastIndex()); }
     void endPage(Pending& pending) const;
+    bool isTooLarge(const Pending& pending, Index ownUpTo, Index last) const;
     void answerRange(PendingMap::iterator it, ReplicaHost& host);
     RequestAccepted pieceOfRange(const RangeRequest& range) const;
     Index firstToFetch(PendingMap::iterator it);
@@ -294,7 +294,6 @@ private:
     // For resending.cpp.
     Term m_appliedTerm;
     std::deque<std::pair<Time, RequestId>> m_reminders; // by Pending::remindAt; some may be outdated
-    bool m_allowsReminders = true;
     Time m_remindedAt{};       // when a reply could last carry a reminder
     Term m_guardedIn;          // A batch has been sent with a guard in this term.
     std::uint64_t m_round = 0; // of the last AppendEntries that this node sent

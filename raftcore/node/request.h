@@ -60,7 +60,7 @@ struct RequestAccepted {
     Index lastIndex;    // of the last of them; of a read: the state it saw is the one after this index
     std::string result; // what the state machine said to each, a line for each entry; empty for a range
     std::optional<ReadMode> mode = {}; // of a read: how it was kept from being stale
-    std::vector<Index> indexes = {};   // of the entries of a range, which leaves out compacted key-value commands
+    std::vector<Index> indexes = {};   // of the entries of a range, which may have gaps
 };
 struct RequestRejected {
     enum class Class : std::uint8_t {

@@ -85,7 +85,7 @@ std::optional<Why> Replica::reasonToRefuse(const ClientRequest& request) const
         },
         request.body);
     if (!why)
-        why = reasonOfSize(request, m_options.maxBatchBytes != 0);
+        why = reasonOfSize(request);
     if (!why && m_pending.size() >= m_options.maxRequests)
         return why::TooManyWaiting{m_pending.size(), m_options.maxRequests};
     return why;
@@ -101,8 +101,9 @@ std::optional<Why> Replica::reasonToRefuse(const AppendRequest& append, const Cl
     return std::nullopt;
 }
 
-std::optional<Why> Replica::reasonOfSize(const ClientRequest& request, bool mayBeLarge) const
+std::optional<Why> Replica::reasonOfSize(const ClientRequest& request) const
 {
+    const bool mayBeLarge = m_options.maxBatchBytes != 0;
     std::size_t bytes = 0;
     if (const auto* append = std::get_if<AppendRequest>(&request.body)) {
         if (mayBeLarge && append->entries.size() > wire::mostEntries)
@@ -113,8 +114,8 @@ std::optional<Why> Replica::reasonOfSize(const ClientRequest& request, bool mayB
                                 : wire::encodedSize(ForwardedEntry{EntryType::Command, request.client, largest,
                                                                    append->session, append->acknowledged, data});
         }
-    } else if (const auto* read = std::get_if<ReadRequest>(&request.body); read != nullptr && m_options.maxBatchBytes != 0) {
-        bytes = mayBeLarge ? read->query.size() : wire::encodedQuerySize(read->query);
+    } else if (const auto* read = std::get_if<ReadRequest>(&request.body); read != nullptr && mayBeLarge) {
+        bytes = read->query.size();
     }
     const std::size_t limit = mayBeLarge ? m_options.maxBatchBytes : m_options.raft.maxAppendBytes;
     return bytes > limit ? std::optional<Why>(why::TooLarge{bytes, limit}) : std::nullopt;
@@ -274,14 +275,8 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             pending.stage = Stage::Confirming;
             reads.push_back({id, read != nullptr ? read->mode : ReadMode::ReadIndex});
         } else if (leader && isHeard(*leader, now) && (pending.leader != *leader || pending.term != m_raft.currentTerm())) {
-            // The leader may be of a release that takes no fragments.
-            const bool mustFit = m_options.maxBatchBytes != 0 && !m_raft.allowsLargeBatches();
-            if (std::optional<Why> why = mustFit ? reasonOfSize(pending.request, false) : std::nullopt) {
-                refuse(it, std::move(*why), host);
-            } else {
-                guardIfNeeded(pending);
-                forward(now, it, *leader, host);
-            }
+            guardIfNeeded(pending);
+            forward(now, it, *leader, host);
         } else {
             m_waiting.push_back(id);
         }

@@ -59,7 +59,7 @@ std::vector<RequestId> Replica::reminderFor(const NodeId& to, Term term, std::ui
 {
     std::vector<RequestId> awaited;
     // The round is 0 in the reply to a request of an earlier term.
-    if (!m_allowsReminders || m_raft.leader() != to || term != m_raft.currentTerm() || round == 0)
+    if (m_raft.leader() != to || term != m_raft.currentTerm() || round == 0)
         return awaited;
     m_remindedAt = m_heardAt;
     if (needsNoOp())
@@ -85,7 +85,7 @@ void Replica::resendAsAsked(Time now, PendingMap::iterator it, const ForwardResu
         forward(now, it, pending.leader, host);
 }
 
-// A leader of an earlier release takes no reminders, and a follower whose disk hangs may send none.
+// A follower whose disk hangs may send no reminders.
 void Replica::resendUnreminded(Time now, ReplicaHost& host)
 {
     if (now - m_remindedAt < repeatAfter())

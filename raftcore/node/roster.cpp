@@ -20,15 +20,17 @@ namespace {
 
 constexpr std::string_view proposalLead = "identity ";
 constexpr char upgradeSign = 'u'; // begins the identity of a cluster that is older than its identity
+// Begins the identity of a cluster that was founded without data. It makes the identity too long for 0.9.0, whose nodes
+// would take a plain log for a store, and so stay out.
+constexpr std::string_view newSign = "new";
 constexpr char restoreSign = 'r'; // begins the identity of a cluster that a restore has made
 constexpr std::string_view forcedNote = "\nforced "; // It is the last line.
+constexpr int indexBase = 36;                        // in the identity of a restored cluster
 
-// Empty if the sender knows none. A sender that states no disk is of a release without identities.
+// Empty if the sender knows none.
 std::string_view identityOf(const wire::Envelope& envelope)
 {
-    const bool isNamed =
-        envelope.diskState != wire::DiskState::Unstated && envelope.identity != wire::noIdentity;
-    return isNamed ? std::string_view(envelope.identity) : std::string_view();
+    return envelope.identity != wire::noIdentity ? std::string_view(envelope.identity) : std::string_view();
 }
 
 std::string_view proposedBy(const Entry& entry)
@@ -50,8 +52,7 @@ bool anyEntry(const Log& log, const std::function<bool(const Entry&)>& matches)
 // until then, and such a node can still become part of another cluster.
 bool isBlank(const Raft& raft)
 {
-    return raft.commitIndex().isZero()
-        && !anyEntry(raft.log(), [](const Entry& entry) { return entry.type != EntryType::NoOp; });
+    return raft.commitIndex().isZero() && !holdsData(raft.log());
 }
 
 // No other node can have given an identity to a cluster in which this one is the only voter. An empty log shows no
@@ -94,6 +95,12 @@ Error otherFounders(const QString& problem)
 }
 
 } // namespace
+
+bool holdsData(const Log& log)
+{
+    return !log.baseIndex().isZero()
+        || anyEntry(log, [](const Entry& entry) { return entry.type != EntryType::NoOp; });
+}
 
 std::string Roster::firstNotes(const std::vector<NodeId>& founders, const std::string& identity,
                                std::optional<bool> hasOwnMachine)
@@ -157,9 +164,8 @@ void Roster::readNotes(const std::string& notes)
 Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
                             const std::vector<NodeId>& founders, const NodeId& self, const std::string& disk)
 {
-    Roster roster;
+    Roster roster = inNotes(notes);
     roster.m_self = self;
-    roster.readNotes(notes);
     const QString given = QString::fromStdString(wire::toString(founders));
     if (notes.empty()) {
         if (!founders.empty() && !couldBeFounders(founders, restored)) {
@@ -209,18 +215,11 @@ std::vector<wire::DiskRecord> Roster::records() const
     return all;
 }
 
-std::string Roster::logNoteIn(const std::string& notes)
+Roster Roster::inNotes(const std::string& notes)
 {
     Roster roster;
     roster.readNotes(notes);
-    return roster.m_logNote;
-}
-
-std::optional<bool> Roster::hasOwnMachineIn(const std::string& notes)
-{
-    Roster roster;
-    roster.readNotes(notes);
-    return roster.m_hasOwnMachine;
+    return roster;
 }
 
 void Roster::fixMachine(bool isOwn)
@@ -240,9 +239,26 @@ void Roster::setForcedAtStart(const std::optional<wire::LogPoint>& last)
 
 // ---------------------------------------------------------------- the identity
 
-std::string Roster::restoredIdentity(std::uint64_t random)
+std::string Roster::newIdentity(std::uint64_t random)
 {
-    return restoreSign + randomId(random);
+    return std::string(newSign) + randomId(random);
+}
+
+bool Roster::isPlainByDefault() const
+{
+    return m_identity.starts_with(newSign);
+}
+
+// For example, "r9c15eafc293c96eb-hpq3v0k2xs".
+std::string Roster::restoredIdentity(std::uint64_t random, Index restoredAt)
+{
+    return restoreSign + randomId(random) + '-'
+        + QByteArray::number(static_cast<qulonglong>(restoredAt.value()), indexBase).toStdString();
+}
+
+Index Roster::restoredAt() const
+{
+    return Index(QByteArray::fromStdString(m_identity).split('-').value(1).toULongLong(nullptr, indexBase));
 }
 
 bool Roster::wasRestored() const
@@ -250,9 +266,12 @@ bool Roster::wasRestored() const
     return m_identity.starts_with(restoreSign);
 }
 
-std::string Roster::proposal(std::string_view random, bool hasPast)
+std::string Roster::proposal(std::string_view identity, const Log& log)
 {
-    return std::string(proposalLead).append(hasPast ? 1 : 0, upgradeSign).append(random);
+    if (!holdsData(log))
+        return std::string(proposalLead).append(identity);
+    identity.remove_prefix(identity.starts_with(newSign) ? newSign.size() : 0);
+    return std::string(proposalLead).append(1, upgradeSign).append(identity);
 }
 
 void Roster::applied(const Entry& noOp)
@@ -288,7 +307,7 @@ bool Roster::wasFoundedHere(const wire::Disks& disks) const
         && std::ranges::any_of(disks.records, [this](const auto& record) { return showsOwnLoss(record); });
 }
 
-// A member of an earlier release drops a proposal with its log, so a cluster can get a second identity while it is
+// A file of 0.3.0 or earlier has dropped the proposal with its log, so a cluster can get a second identity when it is
 // upgraded. Unlike the nodes of two clusters, its members know each other's disks, or that of a member of 0.2.0.
 bool Roster::isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const
 {
@@ -331,15 +350,14 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
     if (!theirs.empty())
         return join(envelope, disks, raft, hasMet);
     // An upgraded member of 0.2.0 must first see the record that shows it as one; see join().
-    if (isKnown && !m_identity.empty() && envelope.identity == wire::noIdentity
-        && m_disks.at(envelope.src).state == wire::DiskState::Unstated)
+    if (isKnown && !m_identity.empty() && m_disks.at(envelope.src).state == wire::DiskState::Unstated)
         return Kinship::Undecided;
     if (m_identity.empty() || isKnown)
         return Kinship::SameCluster;
     // An unknown file without an identity is new, or older than the cluster. Then it knows another disk of this node.
     if (anyRecord([this](const auto& record) { return showsOwnLoss(record); }))
         return Kinship::OtherCluster;
-    return envelope.identity == wire::noIdentity ? Kinship::Undecided : Kinship::SameCluster;
+    return Kinship::Undecided;
 }
 
 // This node has no identity, and its log lacks the sender's.
@@ -358,8 +376,7 @@ Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& 
     if (!wasBlank)
         return Kinship::SameCluster;
     // The nodes that it has met so far may be about to found another cluster.
-    std::erase_if(m_disks, [this](const auto& record) { return record.first != m_self; });
-    m_marks.forgetOthers();
+    forgetOthers();
     return Kinship::SameAfterDiscard;
 }
 
@@ -367,7 +384,7 @@ Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& 
 
 namespace {
 
-// A node that claims nothing could not be told to recover, so it is believed, as are nodes that say that they recovered.
+// A node that says that it has recovered is believed.
 bool contradicts(const wire::DiskRecord& claim, const wire::DiskRecord& known)
 {
     return claim.state == wire::DiskState::First
@@ -411,21 +428,16 @@ void Roster::replaceOwnDisk(std::string disk)
     m_hasChanged = true;
 }
 
-// A member of 0.2.0 sends no Disks, so it is never checked, and its record says which release it runs.
-void Roster::enterEpoch(const wire::Epoch& epoch, const std::function<bool(const NodeId&)>& isIncluded)
+void Roster::enterEpoch(const wire::Epoch& epoch)
 {
     m_history.enter(epoch);
-    m_marks.forgetOthers();
-    std::erase_if(m_disks, [&](const auto& each) {
-        return each.first != m_self && each.second.state != wire::DiskState::Unstated
-            && !isIncluded(each.first);
-    });
+    forgetOthers();
 }
 
-bool Roster::takesFragments(const NodeId& member) const
+void Roster::forgetOthers()
 {
-    const auto known = m_disks.find(member);
-    return known == m_disks.end() ? !m_isUpgraded : known->second.state != wire::DiskState::Unstated;
+    std::erase_if(m_disks, [this](const auto& record) { return record.first != m_self; });
+    m_marks.forgetOthers();
 }
 
 bool Roster::takeChange()

@@ -34,6 +34,7 @@ public:
     static std::string firstNotes(const std::vector<NodeId>& founders, const std::string& identity = {},
                                   std::optional<bool> hasOwnMachine = {});
     static std::string notesForBackup(const std::string& notes); // without forcedAtStart()
+    static Roster inNotes(const std::string& notes); // only to look at them
     // Fails if `founders` are not those of the file.
     static Result<Roster> open(const std::string& notes, const Restored& restored,
                                const std::vector<NodeId>& founders, const NodeId& self,
@@ -52,19 +53,24 @@ public:
     LogHistory& history() { return m_history; }
     const LogHistory& history() const { return m_history; }
 
-    // Forgets the members' disks and marks, except for the disks of included members. From then on, a disk that
-    // is known has been accepted in this epoch.
-    void enterEpoch(const wire::Epoch& epoch, const std::function<bool(const NodeId&)>& isIncluded);
+    // Forgets the members' disks and marks. From then on, a disk that is known has been accepted in this epoch.
+    void enterEpoch(const wire::Epoch& epoch);
 
     // The end of the log when this node was first told, at a start, to force a recovery. None after a start without that.
     const std::optional<wire::LogPoint>& forcedAtStart() const { return m_forcedAtStart; }
     void setForcedAtStart(const std::optional<wire::LogPoint>& last);
 
     const std::string& identity() const { return m_identity; } // empty: not known yet
-    static std::string restoredIdentity(std::uint64_t random); // of a cluster that a restore makes
+    static std::string newIdentity(std::uint64_t random);
+    // Whether a member without a state machine is a plain log. A cluster that was founded before 0.10.0 is a key-value
+    // store instead, until an entry or a snapshot makes it a plain log. The identity says which, so that a node with an
+    // empty file knows it before it applies an entry.
+    bool isPlainByDefault() const;
+    static std::string restoredIdentity(std::uint64_t random, Index restoredAt);
     bool wasRestored() const;
-    // The data of a no-op entry that proposes an identity. `hasPast`: the log had entries before the proposal.
-    static std::string proposal(std::string_view random, bool hasPast);
+    Index restoredAt() const; // No session of this cluster began at or before this index. 0 if that is not known.
+    // The data of a no-op entry that proposes the identity. A log that holds data already belongs to no new cluster.
+    static std::string proposal(std::string_view identity, const Log& log);
     void applied(const Entry& noOp);
     // Whether the sender names the same identity, or one of the two knows none. An identity that is named by a sender
     // is committed, so this node takes it if its own log holds that proposal.
@@ -81,15 +87,11 @@ public:
     void learn(const wire::DiskRecord& record); // what a sender says of a third node
     bool showsOwnLoss(const wire::DiskRecord& record) const;
     void replaceOwnDisk(std::string disk);
-    // Whether a member understands link messages. One that was never heard does, unless the cluster is older than they are.
-    bool takesFragments(const NodeId& member) const;
 
-    static std::string logNoteIn(const std::string& notes); // see CommittedLog::note()
+    const std::string& logNote() const { return m_logNote; } // see CommittedLog::note()
     void setLogNote(const std::string& note);
-    static std::optional<bool> hasOwnMachineIn(
-        const std::string& notes); // once that is fixed; see MachineChoice
+    std::optional<bool> hasOwnMachine() const { return m_hasOwnMachine; } // once that is fixed; see MachineChoice
     void fixMachine(bool isOwn);
-    bool isMachineFixed() const { return m_hasOwnMachine.has_value(); }
 
     std::string notes() const;
     bool takeChange(); // whether the notes must be stored before the next write; marks can wait
@@ -97,6 +99,7 @@ public:
 private:
     void readNotes(const std::string& notes);
     void adopt(std::string identity);
+    void forgetOthers();
     bool isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const;
     Kinship join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft, bool hasMet);
 
@@ -114,6 +117,7 @@ private:
     bool m_hasChanged = true;
 };
 
+bool holdsData(const Log& log); // anything but no-op entries
 std::string randomId(std::uint64_t random); // of a disk or a cluster: 16 hexadecimal digits
 
 } // namespace raft

@@ -151,17 +151,6 @@ SessionTable::Standing SessionTable::standingOf(Index session, std::uint64_t ser
     return serial < it->second.acknowledged ? Standing::Outdated : Standing::New;
 }
 
-void SessionTable::shiftReplies(Index from, std::uint64_t shift)
-{
-    for (auto& [id, session] : m_sessions) {
-        for (auto& [serial, reply] : session.replies) {
-            m_hash -= hashOf(id, serial, reply);
-            reply.index = reply.index + (reply.index >= from ? shift : 0);
-            m_hash += hashOf(id, serial, reply);
-        }
-    }
-}
-
 const SessionTable::Reply* SessionTable::replyTo(Index session, std::uint64_t serial) const
 {
     const auto it = m_sessions.find(session);

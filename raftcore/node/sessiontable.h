@@ -43,7 +43,6 @@ public:
     Standing meet(Index index, const Entry& entry);
     void keep(Index index, const Entry& entry, std::string text); // of a command that was carried out
     Standing standingOf(Index session, std::uint64_t serial) const; // as meet(), but it changes nothing
-    void shiftReplies(Index from, std::uint64_t shift); // for a restore, which moves the entries from `from` on
     const Reply* replyTo(Index session, std::uint64_t serial) const;
 
     const std::map<Index, Session>& sessions() const { return m_sessions; }

@@ -39,7 +39,7 @@ UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, 
                  RangeAnswered rangeAnswered)
     : m_takeRequests(std::move(takeRequests)), m_answered(std::move(answered)), m_rangeAnswered(std::move(rangeAnswered)),
       m_node(std::move(options),
-             {std::move(client), randomId(QRandomGenerator::system()->generate64()), QRandomGenerator::system()->generate64(),
+             {std::move(client), Roster::newIdentity(QRandomGenerator::system()->generate64()), QRandomGenerator::system()->generate64(),
               "leader " + randomId(QRandomGenerator::system()->generate64())},
              *this, status),
       m_port(this), m_timer(this)
@@ -70,7 +70,7 @@ UdpNode::~UdpNode()
 std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
 {
     const NodeOptions& options = m_node.options();
-    if (options.file.isEmpty())
+    if (options.file == NodeOptions::inMemory)
         return std::make_unique<storage::MemoryDisk>();
     storage::SqliteFileOptions file;
     file.path = options.file;
@@ -79,7 +79,7 @@ std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
     file.rejoining = options.lostFile || options.joins;
     file.isRestored = options.restoredFile;
     file.notes = m_node.firstNotes();
-    file.compactsInSlices = file.marksOpen = true;
+    file.compactsInSlices = file.marksOpen = file.isPrivate = true;
     return std::make_unique<storage::SqliteDisk>(std::move(file));
 }
 

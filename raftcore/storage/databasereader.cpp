@@ -212,7 +212,7 @@ Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schem
     if (query.next() || !configuration || snapshot->index != state.snapshotIndex || snapshot->index > state.lastIndex)
         return damaged(QCoreApplication::translate("raft::storage", "its snapshot does not match its state"));
     snapshot->configuration = std::move(*configuration);
-    snapshot->data.reserve(std::min(bytes, Snapshot::maxBytes));
+    snapshot->data.reserve(std::min(bytes, Snapshot::maxReservedBytes));
     if (const auto read = readSnapshotData(connection, *format, snapshot->data); !read)
         return read.error();
     if (snapshot->data.size() != bytes || Checksum::ofBytes(snapshot->data) != snapshot->crc

@@ -59,7 +59,7 @@ std::size_t chunkBudget(const Framing& options)
     largest.term = largest.lastIncludedTerm = Term(largestNumber);
     largest.lastIncludedIndex = largest.configurationIndex = Index(largestNumber);
     largest.leaderId = largestEnvelope(options).src;
-    largest.offset = largest.total = largestSnapshot;
+    largest.offset = largest.total = 9'999'999'999; // The chunks of a larger snapshot may need fragments.
     largest.crc = UINT32_MAX;
     largest.round = largestNumber;
     largest.data = SnapshotBytes::of("\xff"); // as base64, three bytes are four

@@ -22,7 +22,6 @@ inline constexpr std::size_t largestNameSize = 40;          // of a cluster or d
 inline constexpr std::size_t mostEntries = 4'096; // in one message
 inline constexpr std::size_t mostMembers = 1'024; // in one list of a configuration
 inline constexpr std::size_t mostNumbers = 16;    // that explain a refusal, or name forwards
-inline constexpr std::uint64_t largestSnapshot = std::uint64_t{1} << 30U; // bytes
 inline constexpr unsigned deepestNesting = 16;    // of arrays and objects in one datagram
 
 // What a node claims about its disk. Only nodes that understand link messages (link.h) claim anything.
@@ -33,7 +32,7 @@ enum class DiskState : std::uint8_t {
 };
 
 inline constexpr std::string_view noIdentity = "none"; // the sender has not learned its cluster's identity yet
-inline constexpr std::size_t largestIdentitySize = 17;
+inline constexpr std::size_t largestIdentitySize = 32;
 
 // What stands around every message.
 struct Envelope {

@@ -219,8 +219,6 @@ void checkPlace(BodyReader& in, const InstallSnapshot& m)
 {
     if (m.configurationIndex > m.lastIncludedIndex)
         in.refuse(Cause::BadIndex, "\"configuration_index\" lies behind \"last_included_index\"");
-    if (m.total > largestSnapshot)
-        in.refuse(Cause::BadField, "\"total\" is " + std::to_string(m.total) + ", over 1 GiB");
     const std::uint64_t end = m.offset + m.data.length; // both far below 2^63
     if (end > m.total)
         in.refuse(Cause::BadField,
@@ -271,8 +269,6 @@ Message readSnapshotReceived(BodyReader& in, const Parsed& parsed)
     m.rejoining = in.numberOr0(BodyKey::Rejoining);
     m.awaited = readNumbers(in, parsed);
     checkIncluded(in, m.lastIncludedIndex, m.lastIncludedTerm, m.term);
-    if (m.offset > largestSnapshot)
-        in.refuse(Cause::BadField, "\"offset\" is " + std::to_string(m.offset) + ", over 1 GiB");
     return m;
 }
 

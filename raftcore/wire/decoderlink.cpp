@@ -53,8 +53,7 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         if (in.has(BodyKey::Verdict) && !disks.verdict)
             in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
         disks.declines = in.flagOrFalse(BodyKey::Declines);
-        disks.keepsEntries = in.flagOrFalse(BodyKey::Keeps);
-        disks.takesReminders = in.flagOrFalse(BodyKey::Reminders);
+        disks.isOfEarlierRelease = !in.flagOrFalse(BodyKey::Keeps) || !in.flagOrFalse(BodyKey::Reminders);
         if (in.has(BodyKey::Own))
             disks.machine = {in.flagOrFalse(BodyKey::Own), in.flagOrFalse(BodyKey::Fixed)};
         if (in.has(BodyKey::ProvesAfter))

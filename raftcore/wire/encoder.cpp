@@ -227,10 +227,8 @@ public:
             m_out.append(R"(,"history":")").append(toString(*m.history)).append(1, '"');
         if (m.verdict)
             m_out.append(R"(,"verdict":")").append(toString(*m.verdict)).append(1, '"');
-        if (m.keepsEntries)
-            flag(R"(,"keeps":)", true);
-        if (m.takesReminders)
-            flag(R"(,"reminders":)", true);
+        if (!m.isOfEarlierRelease)
+            m_out.append(R"(,"keeps":true,"reminders":true)");
         if (m.machine)
             flag(R"(,"own":)", m.machine->isOwn);
         if (m.machine && m.machine->isFixed)
@@ -383,11 +381,6 @@ std::size_t encodedSize(const ForwardedEntry& e)
 std::size_t encodedResultSize(std::string_view result)
 {
     return bytesSize(",", "result", result);
-}
-
-std::size_t encodedQuerySize(std::string_view query)
-{
-    return bytesSize(",", "query", query);
 }
 
 } // namespace raft::wire

@@ -92,9 +92,9 @@ struct Verdict {
     friend bool operator==(const Verdict&, const Verdict&) = default;
 };
 
-// What a node does with an entry that is no key-value command; see MachineChoice.
+// Whether a node keeps the entries that a snapshot covers; see MachineChoice.
 struct Machine {
-    bool isOwn = false;   // It has NodeOptions::stateMachine, and so keeps no such entry.
+    bool isOwn = false;   // It has NodeOptions::stateMachine, and so keeps none.
     bool isFixed = false; // Its cluster has made the same choice, for good.
     friend bool operator==(const Machine&, const Machine&) = default;
 };
@@ -113,11 +113,10 @@ struct Disks {
     std::optional<History> history{};
     std::optional<Verdict> verdict{};
     bool declines = false; // the sender would be a poor leader now
-    // The sender knows where each later term of its log begins. Only a sender whose verdicts are proofs says this.
+    // The sender knows where each later term of its log begins.
     std::optional<Term> provesAfter{};
     std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
-    bool keepsEntries = false;     // the sender knows kept entries, trims and plain logs
-    bool takesReminders = false;   // the sender reads `awaited` in its followers' replies
+    bool isOfEarlierRelease = false; // than 0.9.0
     std::optional<Machine> machine{};
     friend bool operator==(const Disks&, const Disks&) = default;
 };

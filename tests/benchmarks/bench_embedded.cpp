@@ -3,6 +3,7 @@
 // 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. With "floor", it prints the
 // microseconds that no commit can be faster than. etcd/compare.py runs it beside etcd.
 #include "raftcore/node/client.h"
+#include "raftcore/node/keyvaluemachine.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -122,6 +123,7 @@ int main(int argc, char** argv)
     options.heartbeatInterval = 100ms;
     options.snapshotEntries = 100'000;
     options.keptEntries = 5'000;
+    options.stateMachine = [] { return std::make_unique<raft::KeyValueMachine>(); };
 
     std::map<raft::NodeId, Client<std::string>> nodes;
     for (const auto& member : options.members) {

@@ -70,7 +70,6 @@ int main(int argc, char** argv)
     options.electionTimeoutMin = milliseconds(arguments[4].toInt());
     options.electionTimeoutMax = milliseconds(arguments[5].toInt());
     options.requestTimeout = milliseconds(arguments[6].toInt());
-    options.plainLog = true;
     for (const QString& port : arguments.mid(7))
         options.members.emplace(raft::NodeId::numbered(options.members.size() + 1),
                                 raft::UdpAddress{QHostAddress::LocalHost, port.toUShort()});

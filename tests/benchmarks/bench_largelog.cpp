@@ -68,7 +68,7 @@ struct Cluster {
     // Of the next node.
     [[nodiscard]] raft::NodeOptions options(std::size_t members) const
     {
-        raft::NodeOptions options{.id = NodeId::numbered(nodes.size() + 1), .members = {}, .plainLog = true};
+        raft::NodeOptions options{.id = NodeId::numbered(nodes.size() + 1), .members = {}};
         options.file = place.filePath(QString::number(nodes.size()));
         for (std::size_t k = 0; k < members; ++k)
             options.members[NodeId::numbered(k + 1)] = {QHostAddress::LocalHost, ports.at(k)};

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Measures a log of 100,000 entries of 100 bytes and one of a million by turns, in three processes.
 
-usage: log.py BUILD_DIRECTORY [plain] [no-snapshots] [large-batches]
+usage: log.py BUILD_DIRECTORY [no-snapshots] [large-batches]
 """
 import re
 import statistics

@@ -127,6 +127,8 @@ struct BadRequest { // the request itself is wrong
 struct SessionUnknown { // dissertation §6.3: the session has expired or was never opened: not executed
     static constexpr std::string_view code = "session-unknown";
     Index session;
+    // An embedded cluster was restored after the session began, so batches that were accepted in it may be gone.
+    bool endedByRestore = false;
     template <class T = SessionUnknown>
     static constexpr auto fields() { return std::tuple{Field{"session", &T::session}}; }
     friend bool operator==(const SessionUnknown&, const SessionUnknown&) = default;

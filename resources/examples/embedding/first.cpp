@@ -30,7 +30,7 @@ int main(int argc, char** argv)
     std::vector<Client<Payment, Payment>> nodes;
     for (const auto& [id, address] : members) {
         const QString file = QString::fromStdString(id.toString() + ".db");
-        auto channel = raft::RaftNode::spinUp({.id = id, .members = members, .file = file, .plainLog = true});
+        auto channel = raft::RaftNode::spinUp({.id = id, .members = members, .file = file});
         if (!channel)
             qFatal("%s", channel.error().message.c_str());
         nodes.emplace_back(std::move(*channel));

@@ -9,8 +9,8 @@ int main(int argc, char** argv)
     using namespace raft::client;
     const QCoreApplication application(argc, argv);
     const raft::NodeId me("S1");
-    auto channel = raft::RaftNode::spinUp(
-        {.id = me, .members = {{me, {QHostAddress::LocalHost}}}, .file = "hello.db", .plainLog = true});
+    auto channel =
+        raft::RaftNode::spinUp({.id = me, .members = {{me, {QHostAddress::LocalHost}}}, .file = "hello.db"});
     if (!channel)
         qFatal("%s", channel.error().message.c_str());
     Client<std::string> node(std::move(*channel));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // A replicated key-value server, one process per node. docs/guide-embed.md shows how to run it.
 #include "raftcore/node/client.h"
+#include "raftcore/node/keyvaluemachine.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -136,9 +137,7 @@ private:
         std::istringstream(line) >> verb >> first >> second;
         const raft::NodeId id(first);
         raft::NodeChannel& channel = m_node.channel();
-        if ((verb == "add" || verb == "remove" || verb == "transfer") && id.view() != first)
-            say("refused bad-members: an id has at most 15 characters");
-        else if (verb == "status")
+        if (verb == "status")
             say(describe(m_node.status()));
         else if (verb == "log")
             say(describeLog(m_node.status()));
@@ -222,7 +221,7 @@ raft::Result<raft::Ok> readMembers(const QStringList& members, bool hasIpv6,
     for (const QString& member : members) {
         const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
         if (!id || !member.contains('=') || member.contains('/')) // The id also names a file.
-            return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
+            return raft::Error{"expected a member such as S1=127.0.0.1:7001, with an id of at most 15 characters, but found "
                                + member.toStdString()};
         const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
                                                        hasIpv6 ? QAbstractSocket::IPv6Protocol
@@ -279,6 +278,7 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     QDir().mkpath(parser.value("data"));
     options.file = QDir(parser.value("data")).filePath(arguments.first() + ".db");
     options.cluster = "kvserver";
+    options.stateMachine = [] { return std::make_unique<raft::KeyValueMachine>(); };
     options.joins = parser.isSet("join");
     options.lostFile = parser.isSet("lost-file");
     options.restoredFile = parser.isSet("restored-file");

@@ -3,8 +3,7 @@ raftarium_test(keyvaluemachine_test SOURCES keyvaluemachine_test.cpp LINK raftco
 raftarium_test(replica_test SOURCES replica_test.cpp LINK raftcore_node)
 raftarium_test(resending_test SOURCES resending_test.cpp LINK raftcore_node)
 raftarium_test(sessions_test SOURCES sessions_test.cpp LINK raftcore_node)
-raftarium_test(raftnode_test SOURCES raftnode_test.cpp LINK raftcore_node NEEDS embedding_example node_process)
-test_helper(embedding_example SOURCES embedding_example.cpp LINK raftcore_node)
+raftarium_test(raftnode_test SOURCES raftnode_test.cpp LINK raftcore_node NEEDS node_process)
 test_helper(node_process SOURCES node_process.cpp LINK raftcore_node)
 raftarium_test(embedded_test SOURCES embedded_test.cpp LINK raftcore_node raftcore_check NEEDS counter first hello lab)
 set_tests_properties(embedded_test PROPERTIES RESOURCE_LOCK installing) # Those tests run "first" too, which has fixed ports.
@@ -14,6 +13,8 @@ raftarium_test(fragments_test SOURCES fragments_test.cpp LINK raftcore_node)
 raftarium_test(loghistory_test SOURCES loghistory_test.cpp LINK raftcore_node)
 raftarium_test(readers_test SOURCES readers_test.cpp LINK raftcore_node raftcore_check)
 raftarium_test(restore_test SOURCES restore_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
+raftarium_test(defaults_test SOURCES defaults_test.cpp LINK raftcore_node raftcore_check LABELS utilities)
+raftarium_test(storedclusters_test SOURCES storedclusters_test.cpp LINK raftcore_node raftcore_check)
 add_subdirectory(simulation)
 
 add_subdirectory(${PROJECT_SOURCE_DIR}/resources/examples/embedding examples)

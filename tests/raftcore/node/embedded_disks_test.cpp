@@ -12,17 +12,6 @@ using namespace raft::test;
 
 namespace {
 
-std::string errorOf(const NodeOptions& options)
-{
-    const auto channel = RaftNode::spinUp(options);
-    return channel ? "" : channel.error().message;
-}
-
-bool mentions(const std::string& text, std::string_view part)
-{
-    return text.find(part) != std::string::npos;
-}
-
 // Each node has stored the others' disks once it has stored an entry that was appended after it heard them.
 void getAcquainted(Members& cluster)
 {
@@ -329,8 +318,12 @@ private Q_SLOTS:
         NodeOptions options = cluster.optionsOf(s1);
         const QString original = std::exchange(options.file, cluster.place.filePath("killed.db"));
         QVERIFY(QFile::copy(original, options.file));
+        QVERIFY(QFile::copy(original + "-wal", cluster.place.filePath("wal")));
         cluster.nodes.clear();
-        QVERIFY(mentions(errorOf(options), "move them too"));
+        QVERIFY(mentions(errorOf(options), "If you moved it"));
+        QFile::remove(options.file + "-wal");
+        QVERIFY(QFile::rename(cluster.place.filePath("wal"), options.file + "-wal"));
+        QVERIFY(mentions(errorOf(options), "killed.witness")); // Nothing shows that this log is whole.
         options.lostFile = true;
         cluster.start(options);
         QVERIFY(cluster.nodes.at(s1).status().isRecovering);

@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QByteArray>("output");
-        QTest::newRow("hello") << "README.md" << QByteArray("Committed at index 3\n");
+        QTest::newRow("hello") << "README.md" << QByteArray("Committed at index 2\n");
         QTest::newRow("first") << "docs/guide-embed.md" << QByteArray("450 cents to the bakery\n");
         QTest::newRow("counter") << "docs/reference/embedding.md" << QByteArray("2\n42\n42\n");
         QTest::newRow("lab") << "docs/reference/lab.md"
@@ -105,6 +105,10 @@ private Q_SLOTS:
             IS(cluster.ask(at, client::AddMember{s4, cluster.addresses[s2]}), "bad-members");
             IS(cluster.ask(at, client::AddMember{s4, {}}), "bad-members");
             IS(cluster.ask(at, client::RemoveMember{NodeId("S1 S2")}), "bad-members");
+            const NodeId tooLong("payments-server-4");
+            IS(cluster.ask(at, client::AddMember{tooLong, cluster.addresses[s4]}), "bad-members");
+            IS(cluster.ask(at, client::RemoveMember{tooLong}), "bad-members");
+            IS(cluster.ask(at, client::TransferLeader{tooLong}), "bad-members");
         }
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
         IS(cluster.ask(s3, client::RemoveMember{s3}), "ok");

@@ -217,7 +217,7 @@ private Q_SLOTS:
         constexpr std::uint64_t random = Term::limit - 1, count = 999'999'999'999;
         const wire::DiskRecord record{a, disk, wire::DiskState::Replaced};
         const wire::Envelope envelope{
-            a, b, {}, longest, disk, Incarnation(count), random, record.state, 'u' + disk};
+            a, b, {}, longest, disk, Incarnation(count), random, record.state, 'r' + disk + "-hpq3v0k2xsa"};
         wire::Codec codec({longest, random, QByteArray("key"), wire::smallestDatagramLimit, b, {}});
         const wire::Mark mark{count, random, count};
         const wire::LogPoint last{Term(999'999'999), Index(random)}; // as in a restored cluster

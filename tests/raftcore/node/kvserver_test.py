@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Runs the example server as its users do: with kills, lost files, a lossy network and members of release 0.2.0.
+"""Runs the example server as its users do: with kills, lost files and a lossy network.
 
 usage: kvserver_test.py BIN_DIRECTORY
 """
@@ -18,7 +18,6 @@ import tempfile
 import threading
 import time
 import unittest
-import zlib
 from pathlib import Path
 
 BIN = Path(sys.argv.pop(1)).resolve()
@@ -138,22 +137,6 @@ class Server(unittest.TestCase):
                 self.assertRegex(ask("set x " + "v" * size), "^refused too-large")
             self.assertRegex(ask("status"), "^role=")
 
-    def test_a_member_of_the_last_release_gets_only_what_it_understands(self):
-        def change(sender, receiver, datagram):
-            if "S3" not in (sender, receiver):
-                return [datagram]
-            if re.search(b'"type":"(fragment|disks)', datagram):
-                return []
-            unsealed = re.sub(rb',"disk_state":"\w+"', b"", datagram[:-18])
-            return [unsealed + b',"crc":"%08x"}' % zlib.crc32(unsealed)]
-
-        self.start_behind(change)
-        for leader in ("S3", "S1"):
-            self.insist("S2", f"transfer {leader}")
-            self.insist("S3", "set x " + "v" * 7000)
-            for name in FOUNDERS:
-                self.assertRegex(self.answer(name, "set y " + "v" * 9000), "^refused too-large")
-
     def test_lost_files_and_forced_recovery(self):
         processes = [self.start(name, FOUNDERS, host="localhost") for name in FOUNDERS]
         self.insist("S1", "transfer S1")
@@ -189,7 +172,7 @@ class Server(unittest.TestCase):
                      self.start("S2", ["S1", "S2"], "--data", "new", "--record", "new", "--join")]
         self.insist("S1", f"add S2 127.0.0.1:{self.ports['S2']}")
         self.assertEqual(self.answer("S2", "get x"), "1")
-        identity = re.search(r"new cluster (\w+)", made.stdout)[1]
+        identity = re.search(r"new cluster (\S+)", made.stdout)[1]
         self.assertIn(f"identity={identity} ", self.answer("S2", "progress"))
         self.assertRegex(self.answer("S2", "watch 3"), f"^refused bad-request: .*restored cluster {identity}$")
         self.stop(*processes)

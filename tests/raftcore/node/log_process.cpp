@@ -182,7 +182,6 @@ int main(int argc, char** argv)
     raft::NodeOptions options{
         .id = raft::NodeId(arguments.at(1).toStdString()), .members = {}, .file = arguments.at(2)};
     options.joins = arguments.contains(u"join");
-    options.plainLog = arguments.contains(u"plain");
     if (arguments.contains(u"store"))
         options.stateMachine = [] { return std::make_unique<raft::KeyValueMachine>(); };
     if (arguments.contains(u"no-snapshots"))

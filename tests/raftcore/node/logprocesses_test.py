@@ -31,8 +31,8 @@ class Log(unittest.TestCase):
         for name in nodes.running:
             self.assertEqual(nodes.ask(name, "read"), str(last), name)
 
-    def play(self, *options):
-        nodes = self.enterContext(Processes(PROGRAM, *options))
+    def test_the_default_options_keep_every_entry(self):
+        nodes = self.enterContext(Processes(PROGRAM))
         founders = ["S1", "S2", "S3"]
         for name in founders:
             nodes.start(name, founders)
@@ -51,13 +51,7 @@ class Log(unittest.TestCase):
         nodes.start("S5", ["S5"], "join", "restore=saved.db")
         nodes.add("S6", "S5")
         nodes.add("S7", "S5")
-        self.append_under_kills(nodes, session, 70_001, 100_000)
-
-    def test_default_options(self):
-        self.play()
-
-    def test_plain_log(self):
-        self.play("plain")
+        self.append_under_kills(nodes, nodes.ask("S5", "open"), 70_001, 100_000)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 
 #include "raftcore/analysis/check/verdict.h"
 #include "raftcore/node/clientsession.h"
+#include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/merge.h"
 
@@ -47,7 +48,49 @@ inline std::string resultOf(const Reply& reply)
     return accepted != nullptr ? accepted->result : codeOf(reply);
 }
 
-// S1 to S3 are founders, and S4 joins. All of them record.
+inline std::unique_ptr<StateMachine> makeStore()
+{
+    return std::make_unique<KeyValueMachine>();
+}
+
+// The values from firstIndex on, with commas between them.
+inline std::string valuesOf(Texts& node)
+{
+    Reply reply;
+    settled([&] {
+        return std::async(std::launch::deferred, [&] {
+            return reply = node.send(client::IndexRange::toEnd(node.status().firstIndex)).get();
+        });
+    });
+    const auto* accepted = std::get_if<client::Accepted<std::string>>(&reply);
+    std::string text = accepted != nullptr ? "" : codeOf(reply);
+    for (std::size_t k = 0; accepted != nullptr && k < accepted->entries.size(); ++k) {
+        if (const std::optional<std::string>& value = accepted->entries[k].value)
+            text += (text.empty() ? "" : ",") + *value;
+    }
+    return text;
+}
+
+inline Texts started(const NodeOptions& options)
+{
+    auto channel = RaftNode::spinUp(options);
+    if (!channel)
+        qFatal("%s", channel.error().message.c_str());
+    return Texts(std::move(*channel));
+}
+
+inline std::string errorOf(const NodeOptions& options)
+{
+    const auto channel = RaftNode::spinUp(options);
+    return channel ? "" : channel.error().message;
+}
+
+inline bool mentions(const std::string& text, std::string_view part)
+{
+    return text.find(part) != std::string::npos;
+}
+
+// S1 to S3 are founders of a key-value store, and S4 joins. All of them record.
 struct Members {
     QTemporaryDir place;
     std::map<NodeId, UdpAddress> addresses;
@@ -72,6 +115,7 @@ struct Members {
             options.members.erase(s4);
         options.file = place.filePath(QString::fromStdString(id.toString() + ".db"));
         options.recordings = place.path();
+        options.stateMachine = makeStore;
         options.log = options.failed = [this](const std::string& line) {
             const std::scoped_lock lock(mutex);
             lines += line + '\n';
@@ -88,13 +132,7 @@ struct Members {
     }
 
     void start(const NodeId& id) { start(optionsOf(id)); }
-    void start(const NodeOptions& options)
-    {
-        auto channel = RaftNode::spinUp(options);
-        if (!channel)
-            qFatal("%s", channel.error().message.c_str());
-        nodes.emplace(options.id, std::move(*channel));
-    }
+    void start(const NodeOptions& options) { nodes.emplace(options.id, started(options)); }
 
     void deleteFilesOf(const NodeId& id)
     {

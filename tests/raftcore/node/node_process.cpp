@@ -2,6 +2,7 @@
 // One node as a process of its own: node_process NUMBER FILE PORT…; each line of its input is appended, and the
 // answer printed.
 #include "raftcore/node/client.h"
+#include "raftcore/node/keyvaluemachine.h"
 
 #include <QCoreApplication>
 
@@ -16,6 +17,7 @@ int main(int argc, char** argv)
     options.id = NodeId::numbered(arguments.at(1).toULongLong());
     options.file = arguments.at(2);
     options.cluster = "processes";
+    options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
     options.requestTimeout = Duration(2'000'000);
     for (int k = 3; k < arguments.size(); ++k) {
         options.members[NodeId::numbered(static_cast<std::uint64_t>(k - 2))] =

@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "raftcore/node/clientsession.h"
+#include "raftcore/node/keyvaluemachine.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
@@ -46,6 +47,8 @@ NodeOptions optionsOf(std::size_t number, const std::vector<quint16>& ports)
     for (std::size_t k = 0; k < ports.size(); ++k)
         options.members[NodeId::numbered(k + 1)] = UdpAddress{QHostAddress(QHostAddress::LocalHost), ports[k]};
     options.cluster = "test";
+    options.file = NodeOptions::inMemory;
+    options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
     return options;
 }
 
@@ -113,7 +116,6 @@ private Q_SLOTS:
     void lostFilesStopTheClusterUntilRecoveryIsForced();
     void requestsWithoutAMajorityAreRejectedInTime();
     void unusableOptionsAreErrorsInWords();
-    void aProgramOfTheFirstReleaseStillRuns();
     void threeProcessesFormACluster();
 };
 
@@ -347,26 +349,6 @@ void RaftNodeTest::unusableOptionsAreErrorsInWords()
     options = optionsOf(1, freePorts(1));
     options.file = QStringLiteral("/proc/no/such/place/S1.db");
     QVERIFY(!RaftNode::spinUp(options));
-}
-
-void RaftNodeTest::aProgramOfTheFirstReleaseStillRuns()
-{
-    const QByteArray printed = "appended up to index 3: ok ok\n1 (the leader's own entry)\n2 set colour green\n3 set number 42\n"
-                               "5 cas number 42 43\n5 cas number 42 43\n43, read by read-index after index 6\n";
-    // Two neighbouring ports.
-    for (int attempt = 0; attempt < 5; ++attempt) {
-        QProcess program;
-        const quint16 port = freePorts(1).at(0);
-        program.start(testclass::buildPath("bin/embedding_example"), {QString::number(port)});
-        QVERIFY(program.waitForFinished(20'000));
-        if (program.exitCode() == 1 && program.readAllStandardError().contains("UDP"))
-            continue; // the second port was taken
-        // What is asked again may be answered by the first of both entries, before the second has its index.
-        const auto withoutReadIndex = [](const QByteArray& lines) { return lines.left(lines.lastIndexOf(' ')); };
-        QCOMPARE(withoutReadIndex(program.readAllStandardOutput().replace("\r\n", "\n")), withoutReadIndex(printed));
-        return;
-    }
-    QFAIL("no two free ports next to each other");
 }
 
 void RaftNodeTest::threeProcessesFormACluster()

@@ -48,7 +48,9 @@ Node startAlone(bool isPlainLog)
     NodeOptions options{
         .id = test::s1, .members = {{test::s1, {QHostAddress::LocalHost, 0}}}, .keptEntries = 0};
     options.requestTimeout = 60s;
-    options.plainLog = isPlainLog;
+    options.file = NodeOptions::inMemory;
+    if (!isPlainLog)
+        options.stateMachine = test::makeStore;
     options.log = [](const std::string&) { };
     auto channel = RaftNode::spinUp(options);
     if (!channel)
@@ -113,7 +115,7 @@ private Q_SLOTS:
         node.unsubscribe(id);
     }
 
-    // The subscriber's entries are commands, so it must have been handed them before the snapshot.
+    // The subscriber's entries are not kept, so it must have been handed them before the snapshot.
     void aBlockedDecoderStopsNoAppendAndMissesNothing()
     {
         Heard subscriber, reader, writer;

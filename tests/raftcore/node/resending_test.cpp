@@ -93,18 +93,6 @@ private Q_SLOTS:
         QVERIFY(refusedFor<why::LogMoved>(desk.rejected(2, 1)));
     }
 
-    void aLeaderThatTakesNoRemindersGetsTheBatchAgainAfterAnElectionTimeout()
-    {
-        ResendDesk desk;
-        desk.at(2).replica->allowReminders(false);
-        desk.dropOnce(isForward);
-        desk.append(2, 1, {"set x 1"});
-        desk.pass(1, 6);
-        QVERIFY(desk.host(2).answers.empty());
-        desk.pass(1, 1);
-        QVERIFY(desk.accepted(2, 1) != nullptr);
-    }
-
     void theNextLeaderAppendsALoneWriteWithoutANoOp_data()
     {
         QTest::addColumn<int>("next");

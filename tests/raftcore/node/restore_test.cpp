@@ -2,7 +2,6 @@
 // Backups, and the new clusters that are restored from them.
 #include "tests/raftcore/node/members.h"
 
-#include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/platform/paths.h"
 #include "tests/support/testclass.h"
 
@@ -47,15 +46,10 @@ struct Alone {
         options.members = {{id, *UdpPort().bind(QHostAddress::LocalHost, 0)}};
         options.file = place.filePath(QStringLiteral("node.db"));
         options.log = [](const std::string&) { };
+        options.stateMachine = makeStore;
     }
 
-    Texts start() const
-    {
-        auto channel = RaftNode::spinUp(options);
-        if (!channel)
-            qFatal("%s", channel.error().message.c_str());
-        return Texts(std::move(*channel));
-    }
+    Texts start() const { return started(options); }
 
     QString restore(const QString& from) const
     {
@@ -110,14 +104,14 @@ class RestoreTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theNewClusterHasTheStateAndTheSessionsAndNoOldMember_data()
+    void theNewClusterHasTheStateAndNoOldSessionOrMember_data()
     {
         QTest::addColumn<int>("snapshotEntries");
         QTest::newRow("only a log") << 0;
         QTest::newRow("a snapshot and a log") << 3;
     }
 
-    void theNewClusterHasTheStateAndTheSessionsAndNoOldMember()
+    void theNewClusterHasTheStateAndNoOldSessionOrMember()
     {
         QFETCH(int, snapshotEntries);
         Members old([=](NodeOptions& options) {
@@ -154,8 +148,10 @@ private Q_SLOTS:
         IS(settled([&] { return node.administer(client::AddMember{s4, second.options.members.at(s4)}); }),
            "ok");
         IS(ask(joiner, client::Read{"get x"}), "1");
-        IS(resultOf(session.retry(joiner, serial, {"cas x 0 1"}).get()),
-           "ok"); // A second execution would fail.
+        for (const Reply& reply :
+             {session.retry(joiner, serial, {"cas x 0 1"}).get(), session.append(joiner, {"set x 2"}).get()})
+            QVERIFY(std::get<why::SessionUnknown>(std::get<client::Rejected>(reply).reason).endedByRestore);
+        IS(ask(node, client::Read{"get x"}), "1");
         IS(old.result(s3, client::Read{"get x"}), "later");
     }
 
@@ -254,6 +250,8 @@ private Q_SLOTS:
         QCOMPARE(withSnapshot.restore(source.backup), "ok");
         target.options.stateMachine = [] { return std::make_unique<Other>(); };
         refuses(withSnapshot.options.file, "another state machine");
+        target.options.stateMachine = nullptr;
+        refuses(source.backup, "another state machine");
     }
 
     void aLostWriteAheadLogMustBeDeclared()
@@ -281,7 +279,7 @@ private Q_SLOTS:
         }
     }
 
-    void whatCannotBeCheckedIsAWarning()
+    void anotherClusterNameIsAWarning()
     {
         const Killed source;
         const auto warningsOf = [&](const std::string& cluster) {
@@ -295,11 +293,24 @@ private Q_SLOTS:
         QCOMPARE(warningsOf("raft"), "ok");
         QVERIFY(warningsOf("other").startsWith(
             "okS1: Warning: the source of this restore is from a cluster named raft."));
-        QVERIFY(QFile::remove(source.node.place.filePath("node.witness")));
-        QVERIFY(warningsOf("raft").startsWith("okS1: Warning: the source of this restore may lack writes"));
     }
 
-    void theFileOfARemovedMemberIsAWarning()
+    void aWriteAheadLogWithoutItsWitnessMustBeDeclared()
+    {
+        const Killed source;
+        QVERIFY(QFile::remove(source.node.place.filePath("node.witness")));
+        const QString wal = source.node.options.file + "-wal";
+        for (const qint64 size : {QFileInfo(wal).size(), QFileInfo(wal).size() - 5'000}) {
+            QVERIFY(QFile::resize(wal, size));
+            Alone target;
+            QVERIFY(target.restore(source.node.options.file).contains("add the option lostFile"));
+            QCOMPARE(target.files(), Files());
+            target.options.lostFile = true;
+            QCOMPARE(target.restore(source.node.options.file), "ok");
+        }
+    }
+
+    void theFileOfARemovedMemberMustBeDeclared()
     {
         Members old;
         IS(old.ask(s1, client::RemoveMember{s3}), "ok");
@@ -307,13 +318,10 @@ private Q_SLOTS:
         old.nodes.clear();
         for (const NodeId& id : {s1, s3}) {
             Alone target;
-            QString lines;
-            target.options.cluster = old.optionsOf(id).cluster;
-            target.options.joins = true;
-            target.options.log = [&](const std::string& line) { lines += QString::fromStdString(line); };
-            QCOMPARE(target.restore(old.optionsOf(id).file), "ok");
-            QCOMPARE(lines.contains("S3 was removed from its cluster"), id == s3);
-            QCOMPARE(lines.isEmpty(), id == s1);
+            QCOMPARE(target.restore(old.optionsOf(id).file).contains("S3 was removed from its cluster"), id == s3);
+            QCOMPARE(target.files().empty(), id == s3);
+            target.options.lostFile = true;
+            QVERIFY(id == s1 || target.restore(old.optionsOf(id).file) == "ok");
         }
     }
 
@@ -329,13 +337,18 @@ private Q_SLOTS:
         std::atomic<bool> isAdvised = false;
         target.options.restoredFile = true;
         target.options.log = [&](const std::string& line) {
-            isAdvised = isAdvised || line.ends_with("restore a new cluster from its file.");
+            isAdvised = isAdvised || line.ends_with("restore a new cluster from its file, with lostFile.");
         };
         {
             const Texts node = target.start();
             QTRY_VERIFY_WITH_TIMEOUT(isAdvised, patienceMs);
         }
-        IS(restoredValue(target.options.file), "good");
+        Alone again;
+        QVERIFY(again.restore(target.options.file).contains("had not caught up"));
+        again.options.lostFile = true;
+        QCOMPARE(again.restore(target.options.file), "ok");
+        Texts node = again.start();
+        IS(ask(node, client::Read{"get x"}), "good");
     }
 
     void aBackupBesideTheFormerFilesIsNotMixedWithThem()
@@ -355,28 +368,22 @@ private Q_SLOTS:
         IS(ask(node, client::Read{"get x"}), "good");
     }
 
-    void aBackupIsOneFileWithTheDatabasesPermissions()
+    void aBackupIsOneFile()
     {
         const Alone source;
         Texts node = source.start();
         IS(ask(node, Append{{"set x 1"}}), "ok");
-        for (const QFile::Permissions more :
-             {QFile::Permissions(), QFile::Permissions(QFile::ReadGroup | QFile::WriteGroup)}) {
-            QVERIFY(QFile::setPermissions(source.options.file, QFile::ReadOwner | QFile::WriteOwner | more));
-            const QTemporaryDir place;
-            const QString backup = place.filePath("F");
-            Files expected{{"F.new", "mine"}, {"F.new-wal", "mine"}, {"F.tmp", "mine"}};
-            for (const auto& [name, bytes] : expected)
-                put(place.filePath(name), bytes);
-            QVERIFY(node.channel().backUp(backup));
-            const Alone target;
-            QCOMPARE(target.restore(backup), "ok");
-            Files found = filesIn(place.path());
-            QCOMPARE(found.erase("F"), 1);
-            QCOMPARE(found, expected);
-            QCOMPARE(QFile::permissions(backup), QFile::permissions(source.options.file));
-            QCOMPARE(QFile::permissions(target.options.file), QFile::permissions(source.options.file));
-        }
+        const QTemporaryDir place;
+        const QString backup = place.filePath("F");
+        Files expected{{"F.new", "mine"}, {"F.new-wal", "mine"}, {"F.tmp", "mine"}};
+        for (const auto& [name, bytes] : expected)
+            put(place.filePath(name), bytes);
+        QVERIFY(node.channel().backUp(backup));
+        const Alone target;
+        QCOMPARE(target.restore(backup), "ok");
+        Files found = filesIn(place.path());
+        QCOMPARE(found.erase("F"), 1);
+        QCOMPARE(found, expected);
     }
 
     void ofTwoBackupsToOneNameOneSucceeds()

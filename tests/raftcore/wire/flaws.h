@@ -244,7 +244,6 @@ private:
         add("an offset of nearly 2^53", forged(honest, R"("offset":6)", R"("offset":9007199254740991)"),
             "bad-field");
         add("done too early", forged(honest, R"("total":9)", R"("total":10)"), "bad-field");
-        add("over 1 GiB", forged(honest, R"("total":9)", R"("total":1073741825)"), "bad-field");
         add("a checksum of 2^32", forged(honest, R"("crc":3421780262)", R"("crc":4294967296)"), "bad-field");
         add("a hash with capital digits", forged(honest, "0123456789abcdef", "0123456789ABCDEF"), "bad-field");
         add("a short hash", forged(honest, "0123456789abcdef", "123456789abcdef"), "bad-field");
@@ -274,7 +273,7 @@ private:
             "accepted");
         const Datagram answer = toS2(SnapshotReceived{Term(3), Index(12), Term(3), 6, 5});
         add("an answer to a chunk", encoded(answer), "accepted");
-        add("an answer beyond 1 GiB", forged(answer, R"("offset":6)", R"("offset":1073741825)"), "bad-field");
+        add("an answer beyond 1 GiB", forged(answer, R"("offset":6)", R"("offset":1073741825)"), "accepted");
         add("an answer without an offset", forged(answer, R"("offset":6,)", ""), "bad-field");
         const Datagram order = toS2(TimeoutNow{Term(3), NodeId("S1"), Index(13), Term(3)});
         add("the word to take over", encoded(order), "accepted");

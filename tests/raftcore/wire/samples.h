@@ -294,7 +294,7 @@ public:
             return installSnapshot(term, src);
         case 9:
             return SnapshotReceived{term, Index(1 + below(1'000)), Term(1 + below(term.value())),
-                                    below(largestSnapshot + 1), number()};
+                                    below(Index::limit), number()};
         case 10:
             return TimeoutNow{term, src, index, before};
         case 3:
@@ -343,10 +343,10 @@ private:
         made.configurationIndex = Index(below(made.lastIncludedIndex.value() + 1));
         made.data = SnapshotBytes::of(bytes(100));
         made.done = coin();
-        made.offset = below(largestSnapshot - made.data.length);
+        made.offset = below(Index::limit - made.data.length);
         made.total = made.offset + made.data.length;
         if (!made.done)
-            made.total += below(largestSnapshot - made.total + 1);
+            made.total += below(Index::limit - made.total);
         made.crc = static_cast<std::uint32_t>(below(std::uint64_t{1} << 32U));
         made.stateHash = m_engine();
         made.round = number();

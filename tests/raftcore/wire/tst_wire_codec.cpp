@@ -182,8 +182,8 @@ private Q_SLOTS:
             chunk.leaderId = largest.src;
             chunk.term = chunk.lastIncludedTerm = Term(Term::limit - 1);
             chunk.lastIncludedIndex = chunk.configurationIndex = Index(Term::limit - 1);
-            chunk.total = largestSnapshot;
-            chunk.offset = largestSnapshot - budget;
+            chunk.total = 9'999'999'999;
+            chunk.offset = chunk.total - budget;
             chunk.done = false;
             chunk.round = Term::limit - 1;
             // Text, text that escapes would swell, and no text at all.

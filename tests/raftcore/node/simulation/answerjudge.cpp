@@ -57,9 +57,6 @@ void AnswerJudge::judge(const Open& append, const Why& reason) const
     const Host& host = *append.host;
     if (std::holds_alternative<why::NodeStopped>(reason) || host.installedSnapshots != append.snapshots)
         return;
-    // A leader of an earlier release costs an election timeout for each loss, and 0.2.0 withholds large results.
-    if (std::ranges::any_of(m_world.hosts, [](const Host& each) { return each.release != Release::Current; }))
-        return;
     // In a session, these speak of the client's own earlier attempts.
     const bool isOfRetry = append.isInSession
         && (std::holds_alternative<why::BadRequest>(reason) || std::holds_alternative<why::LogMoved>(reason));

@@ -18,7 +18,6 @@ struct NarrowLink : ThreeLogs {
 
     NarrowLink()
         : ThreeLogs([](NodeOptions& options) {
-            options.plainLog = true;
             options.datagramSize = 1'200;
         })
     {

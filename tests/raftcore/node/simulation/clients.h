@@ -40,7 +40,7 @@ private:
     Fail m_fail;
     AnswerJudge m_answers;
     bool m_isBusy = true, m_hasAcknowledged = false, m_expectsLoss = false;
-    PlainList::Keeps m_keeps = PlainList::Keeps::Notes;
+    PlainList::Keeps m_keeps = PlainList::Keeps::Everything;
     std::shared_ptr<LogClient> m_log;
     std::string m_firstLoss;
     std::uint64_t m_events = 0, m_writes = 0, m_acknowledged = 0;

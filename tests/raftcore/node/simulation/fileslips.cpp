@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Slips with files.
+#include "tests/raftcore/node/simulation/oldfiles.h"
 #include "tests/raftcore/node/simulation/operator.h"
 
 #include <algorithm>
@@ -13,18 +14,15 @@ bool Operator::setUpAgain()
     if (m_members.size() < 3)
         return false;
     Host& stranger = *m_dice.pick(m_members);
-    const bool isEarly =
-        allAre(Release::WithoutIdentities) && m_dice.oneIn(3); // It must know all the old files.
+    const bool isEarly = m_dice.oneIn(3);
     for (Host* host : m_members)
         m_world.kill(*host);
     m_clients.forget();
-    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2))
-        stranger.release = Release::Current;
+    if (m_dice.oneIn(4))
+        makeOld(*stranger.file, m_dice.pick(std::array{Release::WithoutHistories, Release::WithoutProofs}));
     const Hosts others = allBut(stranger);
-    for (Host* host : others) {
+    for (Host* host : others)
         host->file.reset();
-        host->release = Release::Current;
-    }
     m_world.run(2s); // for late packets of the old cluster
     found();
     for (Host* host : others)
@@ -34,22 +32,12 @@ bool Operator::setUpAgain()
     else
         await([this] { return m_clients.hasAcknowledged(); }, "the new cluster does not serve");
     note(stranger.id().toString() + " starts with its old file.");
-    // A node of 0.3.0 gives itself away only to those members whose old disks it knows.
-    const auto isKnown = [&](const Host* host) {
-        const std::string& notes = stranger.file->notes;
-        return notes.find(' ' + host->id().toString() + ' ', notes.find("disks")) != std::string::npos;
-    };
-    if (stranger.release < Release::WithoutHistories && !std::ranges::all_of(others, isKnown))
-        m_outcome.brokenAssumption = lossIsKnown;
     m_world.start(stranger);
     storm(1500ms);
     m_world.runUntil([this] { return m_clients.hasAcknowledged(); }, 3s);
 
     Hosts strays{&stranger};
-    // A node of 0.3.0 can convince a member that has not yet heard of the first commit. The docs say to keep it off.
-    const bool isConvinced = stranger.release < Release::WithoutHistories
-        && !m_world.runUntil([this] { return leader() != nullptr; }, 3s);
-    if (!m_clients.hasAcknowledged() || isConvinced) {
+    if (!m_clients.hasAcknowledged()) {
         foundAgain();
         return true;
     }
@@ -65,14 +53,10 @@ bool Operator::setUpAgain()
         else
             requireService({host});
     }
-    if (stranger.release >= Release::WithoutHistories) {
-        await([&] { return stranger.failure.has_value(); }, "the node with the old file does not stop");
-        require(stranger.failure->find("cluster") != std::string::npos
-                    && stranger.failure->find(" leads") != std::string::npos,
-                "the node with the old file stops without the reason");
-    } else {
-        awaitLine(others, "belongs to another cluster");
-    }
+    await([&] { return stranger.failure.has_value(); }, "the node with the old file does not stop");
+    require(stranger.failure->find("cluster") != std::string::npos
+                && stranger.failure->find(" leads") != std::string::npos,
+            "the node with the old file stops without the reason");
     for (Host* host : strays) {
         host->options.members = leader.options.members;
         host->options.joins = host->wasAdded = false;
@@ -84,24 +68,22 @@ bool Operator::setUpAgain()
 
 bool Operator::addLoneNode()
 {
-    if (!allAre(Release::Current))
-        return false;
     Host& lone = newJoiner();
     const NodeOptions joining = lone.options;
     lone.cluster = -static_cast<int>(m_ids);
     lone.options.members = {{lone.id(), lone.address()}};
     lone.options.joins = false;
-    lone.release =
-        m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::Current});
     m_world.start(lone);
     for (std::size_t left = 1 + m_dice.below(5); left > 0; --left)
         m_world.submit(lone, AppendRequest{{"set alone 1"}, {}, {}}, [](const Answer&) { });
     m_world.run(500ms);
     lone.options = joining;
-    if (lone.release != Release::WithoutDisks && m_dice.oneIn(3)) // It does not even know the leader.
+    m_world.kill(lone);
+    if (m_dice.oneIn(3))
+        makeOld(*lone.file, Release::WithoutIdentities);
+    if (m_dice.oneIn(3)) // It does not even know the leader.
         lone.options.members.erase(awaitLeader().id());
-    lone.release = Release::Current;
-    restart(lone);
+    m_world.start(lone);
     m_world.run(m_dice.between(0ms, 1s));
     const bool isVoter = !m_dice.oneIn(3);
     const std::string result =
@@ -127,8 +109,8 @@ bool Operator::loseFile()
     m_world.run(m_dice.between(0ms, 1s));
     deleteFile(host);
     host.options.lostFile =
-        !allAre(Release::WithoutIdentities) || host.options.members.size() == 1 || m_dice.oneIn(2);
-    if (allAre(Release::Current) && m_dice.oneIn(4))
+        host.options.members.size() == 1 || m_dice.oneIn(2);
+    if (m_dice.oneIn(4))
         host.options.joins = true; // which is not meant for a member, but must do no harm
     note(host.id().toString() + " loses its file, and starts " + (host.options.lostFile ? "with" : "without")
          + " lostFile.");
@@ -149,16 +131,8 @@ bool Operator::loseMostFiles()
     m_world.run(1s);
     for (Host* host : restoresCluster ? m_members : Hosts())
         m_world.kill(*host);
-    // With a new file, a node of an earlier release does not greet a member that was added, whose forced recovery then
-    // waits for it. So the operator upgrades these nodes, as docs/reference/upgrading.md says.
-    const bool mustUpgrade = survivor.release == Release::Current && survivor.options.joins;
-    for (Host* host : allBut(survivor)) {
-        if (mustUpgrade) {
-            m_world.kill(*host);
-            host->release = Release::Current;
-        }
+    for (Host* host : allBut(survivor))
         giveNewFile(*host);
-    }
     if (restoresCluster)
         survivor.file = backup;
     restart(survivor);
@@ -175,14 +149,8 @@ bool Operator::loseMostFiles()
 // The recovery is forced at a node that lacks writes. The member that has applied them must not go on unnoticed.
 bool Operator::forceWrongNode()
 {
-    if (m_members.size() != 3 || !allAre(Release::Current))
+    if (m_members.size() != 3)
         return false;
-    // The nodes of 0.4.0 have no epochs, and notice it only when the leader's entries contradict theirs.
-    for (Host* host : m_dice.oneIn(2) ? m_members : Hosts()) {
-        host->release = Release::WithoutHistories;
-        restart(*host);
-        requireService({host});
-    }
     Host& lost = awaitLeader();
     Host& better = *allBut(lost).front();
     Host& behind = *allBut(lost).back();
@@ -222,8 +190,6 @@ bool Operator::forceWrongNode()
 // The backup is of a stopped node, or a snapshot of a running one's file system.
 bool Operator::restoreBackup()
 {
-    if (!allAre(Release::Current))
-        return false;
     Host& host = *m_dice.pick(m_members);
     const bool isStopped = m_dice.oneIn(2);
     if (isStopped)

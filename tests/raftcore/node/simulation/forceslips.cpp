@@ -9,7 +9,7 @@ namespace raft::simulation {
 // No member has a vote. The recovery is forced at one with an older, an empty or an equal log, or at all of them.
 bool Operator::forceCarelessly()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     Host& best = *m_dice.pick(m_members);
     Host& other = *m_dice.pick(allBut(best));
@@ -65,7 +65,7 @@ bool Operator::forceCarelessly()
 // A node with an older log begins an epoch, and is cut off before its first commit. Then the newer logs return.
 bool Operator::interruptForce()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     Host& behind = *m_dice.pick(m_members);
     m_world.kill(behind);
@@ -132,7 +132,7 @@ bool Operator::forceEmptyLog()
     const auto isFounder = [this](const Host* host) {
         return !host->options.joins && !host->wasAdded && host->options.members.size() == m_members.size();
     };
-    if (m_members.size() < 3 || !allAre(Release::Current) || !std::ranges::all_of(m_members, isFounder))
+    if (m_members.size() < 3 || !std::ranges::all_of(m_members, isFounder))
         return false;
     const std::string keepsake = writeKeepsake();
     m_clients.setBusy(false);

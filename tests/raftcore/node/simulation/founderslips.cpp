@@ -143,18 +143,18 @@ bool Operator::forceRemovedNode()
     return true;
 }
 
-// The operator picks any file, and takes another if the restore warns.
+// The operator picks any file, and takes another if the restore refuses it.
 bool Operator::restoreRemovedNode()
 {
     Host& removed = removeAndTell();
     m_world.run(m_dice.between(100ms, 1s));
     m_world.kill(removed);
     const std::string keepsake = writeKeepsake();
-    const auto warns = [](const Host* host) {
+    const auto isRefused = [](const Host* host) {
         return hasLeftCluster(host->file->restored.snapshot, host->file->restored.log, host->id());
     };
-    require(std::ranges::none_of(m_members, warns), "a restore warns about a member's file");
-    const Host& source = warns(&removed) ? *m_dice.pick(m_members) : removed;
+    require(std::ranges::none_of(m_members, isRefused), "a restore refuses a member's file");
+    const Host& source = isRefused(&removed) ? *m_dice.pick(m_members) : removed;
     m_clients.forget();
     restoreAt(*m_members.front(), File(*source.file));
     requireKeepsake(keepsake);

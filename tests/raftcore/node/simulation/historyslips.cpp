@@ -77,7 +77,6 @@ bool Operator::restoreRepeatedly()
     forceRestore(source, oldest, {&second});
     if (m_dice.oneIn(2))
         missing.file->notes = withNewestTerms(missing.file->notes, 1 + m_dice.below(5));
-    missing.release = m_dice.oneIn(4) ? Release::WithoutProofs : Release::Current;
     const std::string keepsake = writeKeepsake();
     m_world.run(m_dice.between(0ms, 2s));
     Host& rebooting = m_dice.oneIn(2) ? source : second;
@@ -86,7 +85,6 @@ bool Operator::restoreRepeatedly()
     m_world.run(m_dice.between(0ms, 4s));
     m_world.start(rebooting);
     requireStrangersHarmless({&source, &second}, {&missing});
-    missing.release = Release::Current;
     restart(missing);
     mend({});
     requireKeepsake(keepsake);
@@ -151,13 +149,13 @@ bool Operator::leaveForceInScript()
 // Nothing is wrong with the member. But meanwhile the others have got snapshots in place of the terms that it knows.
 bool Operator::stayAwayForLong()
 {
-    if (m_members.size() < 3 || !allAre(Release::WithoutProofs))
+    if (m_members.size() < 3)
         makeThreeFounders();
     Host& away = *m_dice.pick(m_members);
     m_world.kill(away);
     elect(allBut(away), m_dice.pick(std::array<std::size_t, 4>{5, 8, 20, 70}));
     Hosts present = allBut(away);
-    for (Host* old : m_dice.oneIn(2) && allAre(Release::Current) ? present : Hosts()) {
+    for (Host* old : m_dice.oneIn(2) ? present : Hosts()) {
         Host& joiner = newJoiner();
         m_world.start(joiner);
         insist(present, client::AddMember{joiner.id(), joiner.address()});

@@ -100,9 +100,6 @@ void LogClient::send(Host& at, const AppendRequest& append, bool mayBeDone)
 // The batches that are still sent in the former session must have no value.
 void LogClient::renewSession(Host& at)
 {
-    // A file of 0.2.0 has no notes, so it cannot remember those batches.
-    if (std::ranges::count(m_world.hosts, Release::WithoutDisks, &Host::release) > 0)
-        return;
     if (!m_session.isZero())
         m_world.submit(at, CloseRequest{m_session}, [](const Answer&) { });
     m_world.submit(at, RegisterRequest{}, whileAlive([this](const Answer& answer) {

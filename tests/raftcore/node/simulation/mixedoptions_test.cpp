@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Members whose options plainLog and stateMachine differ. RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds.
-#include "raftcore/node/newcluster.h"
 #include "tests/raftcore/node/simulation/threelogs.h"
 
 using namespace raft;
@@ -66,7 +65,7 @@ public:
             NodeOptions options{
                 .id = id, .members = members, .snapshotEntries = 3 + dice.below(20), .keptEntries = 0};
             draw(options, dice.oneIn(2));
-            m_members.push_back(&addHost(options, Release::Current, 0));
+            m_members.push_back(&addHost(options, 0));
         }
     }
 
@@ -149,10 +148,6 @@ private:
             kill(*host);
             draw(host->options, !isOwn(host));
             start(*host);
-            if (hasStoppedFor(*host, "lostFile")) { // It took a snapshot before the first note.
-                loseFile(*host);
-                start(*host);
-            }
         }
         run(2s);
         for (const Host* host : m_members)
@@ -195,7 +190,7 @@ private:
                     "is refused only because " + error);
             return;
         }
-        Host& restored = addHost(options, Release::Current, 1);
+        Host& restored = addHost(options, 1);
         restored.file = {made->restored, "d1", made->notes};
         draw(restored.options, dice.oneIn(2));
         start(restored);
@@ -229,43 +224,29 @@ private Q_SLOTS:
         }
     }
 
-    void aMemberMayWrapTheStoreWhileAllEntriesAreCommands()
+    void theOddFounderStopsBeforeAnyEntry_data()
     {
-        ThreeLogs logs([](NodeOptions& options) {
-            if (options.id == NodeId("S1"))
+        QTest::addColumn<bool>("isOwn");
+        QTest::newRow("with a state machine") << true;
+        QTest::newRow("without one") << false;
+    }
+    void theOddFounderStopsBeforeAnyEntry()
+    {
+        QFETCH(const bool, isOwn);
+        ThreeLogs logs([=](NodeOptions& options) {
+            if ((options.id == NodeId("S3")) == isOwn)
                 giveNotebook(options);
         });
-        logs.kill(logs.hosts[2]);
-        logs.append({"set x 1"});
-        logs.compact();
-        logs.start(logs.hosts[2]);
-        logs.run(2s);
-        QVERIFY(logs.hosts[2].installedSnapshots == 1 && !logs.hosts[0].failure && !logs.hosts[2].failure);
-
-        logs.append({"note"}, 1);
-        logs.run(1s);
-        QVERIFY(hasStoppedFor(logs.hosts[0], "Start it without stateMachine"));
-        QCOMPARE(logs.read(2), "note");
-    }
-
-    void theLeaderStopsWhoseSnapshotMostMembersCannotRead()
-    {
-        ThreeLogs logs([](NodeOptions& options) {
-            if (options.id == NodeId("S1"))
-                giveNotebook(options, "notebook");
-        });
-        logs.kill(logs.hosts[2]);
-        logs.append({"set x 1"});
-        logs.compact();
-        logs.start(logs.hosts[2]);
-        logs.run(3s);
-        QVERIFY(hasStoppedFor(logs.hosts[0], "Start it without stateMachine"));
-        QCOMPARE(std::get<RequestAccepted>(logs.await(logs.hosts[2], ReadRequest{"get x"})).result, "1");
+        QVERIFY(hasStoppedFor(logs.hosts[2], "stateMachine") && !logs.hosts[0].failure && !logs.hosts[1].failure);
+        logs.hosts[2].options.stateMachine = logs.hosts[0].options.stateMachine;
+        logs.restart(2);
+        logs.append({"get milk"}, 2);
+        QCOMPARE(logs.read(2), "get milk");
     }
 
     void aNewcomerWithOtherOptionsIsRefusedByName()
     {
-        ThreeLogs logs([](NodeOptions& options) { options.plainLog = true; });
+        ThreeLogs logs;
         const Host& joiner = logs.startJoiner([](NodeOptions& options) { giveNotebook(options); });
         QVERIFY(logs.order(1, client::AddMember{joiner.id(), joiner.address()})
                     .contains("has the option stateMachine"));
@@ -275,7 +256,7 @@ private Q_SLOTS:
 
     void aFormerMemberWithOtherOptionsIsRefusedToo()
     {
-        ThreeLogs logs([](NodeOptions& options) { options.plainLog = true; });
+        ThreeLogs logs;
         Host& joiner = logs.startJoiner();
         const client::AddMember add{joiner.id(), joiner.address()};
         QCOMPARE(logs.order(1, add), "ok");
@@ -292,22 +273,10 @@ private Q_SLOTS:
         QCOMPARE(logs.order(1, add), "ok");
     }
 
-    void aMemberDoesNotPassOnTheResultOfAnOddLeader()
-    {
-        ThreeLogs logs([](NodeOptions& options) {
-            if (options.id != NodeId("S1"))
-                giveNotebook(options);
-        });
-        QCOMPARE(std::get<RequestAccepted>(logs.await(logs.hosts[1], AppendRequest{{"note"}, {}, {}})).result,
-                 "ok");
-        logs.run(1s);
-        QVERIFY(hasStoppedFor(logs.hosts[0], "lacks the option stateMachine"));
-    }
-
     // Release 0.8.0 lets a member with a state machine run in a plain log. Its file is made here by hand.
     void noMemberAcceptsASnapshotWithoutItsEntries()
     {
-        ThreeLogs logs([](NodeOptions& options) { options.plainLog = true; });
+        ThreeLogs logs(ThreeLogs::Founded::Before, [](NodeOptions& options) { options.plainLog = true; });
         logs.append({"a"});
         logs.compact();
         logs.kill(logs.hosts[2]);
@@ -332,20 +301,6 @@ private Q_SLOTS:
         logs.lead(1);
         QCOMPARE(logs.read(2, Index(1)), "a,b");
         QCOMPARE(logs.hosts[2].installedSnapshots, 1U);
-    }
-
-    void aRestoreAsAPlainLogRefusesKeys()
-    {
-        ThreeLogs logs;
-        NodeOptions options = optionsOfRestore();
-        options.plainLog = true;
-        logs.append({"note", "set alarm 7"});
-        for (int round = 0; round < 2; ++round, logs.compact()) {
-            const auto made = restoreFrom(*logs.hosts[0].file, options);
-            QVERIFY(!made && made.error().message.find("alarm") != std::string::npos);
-        }
-        logs.append({"del alarm"});
-        QVERIFY(restoreFrom(*logs.hosts[0].file, options));
     }
 };
 

@@ -14,7 +14,6 @@ void Operator::makeFounderOfRestore(Host& host, const File& source)
     host.options.movedMembers.clear();
     host.options.joins = true;
     host.options.restoredFile = host.wasAdded = false;
-    host.release = Release::Current;
     constexpr Duration sinceEpoch = std::chrono::years(57);
     NodeOptions options = host.options;
     if (m_world.hasOwnMachine)
@@ -43,7 +42,6 @@ void Operator::restoreAt(Host& first, const File& source)
         host->options.movedMembers.clear();
         host->options.joins = true;
         host->options.lostFile = host->options.restoredFile = false;
-        host->release = Release::Current;
         host->cluster = m_cluster;
         host->side = first.side;
         m_world.pause(first, m_dice.between(0ms, 1200ms)); // so that an old member may call first
@@ -65,9 +63,8 @@ bool Operator::restoreAsNewCluster()
     const std::string identity = awaitLeader().status().identity;
     const Index lastIndex = awaitLeader().status().lastIndex;
     Hosts strangers;
-    // A member of 0.3.0 or earlier cannot tell two clusters apart, so the manual says to stop it.
     for (Host* host : Hosts(m_members.begin() + 1, m_members.end())) {
-        if (host->release >= Release::WithoutHistories && (hadOneFounder || m_dice.oneIn(2))) {
+        if (hadOneFounder || m_dice.oneIn(2)) {
             strangers.push_back(host);
             std::erase(m_members, host);
         }
@@ -139,7 +136,7 @@ bool Operator::drillByForce()
         NodeOptions options = host->options;
         options.members = ports;
         options.lostFile = true;
-        copies.push_back(&m_world.addHost(options, Release::Current, -m_ports));
+        copies.push_back(&m_world.addHost(options, -m_ports));
     }
     copies.front()->file = backup;
     for (Host* host : copies)

@@ -51,7 +51,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"mistyped-add", &Operator::mistypeAdd},
             {"late-order", &Operator::delayOrder},
             {"large-entry", &Operator::restartAmidEntry},
-            {"upgrade", &Operator::changeRelease, true}};
+            {"upgrade", &Operator::upgrade, true}};
 }
 
 std::vector<std::string_view> Operator::slipNames()
@@ -73,9 +73,11 @@ Operator::Operator(std::uint64_t seed)
     m_common.keptEntries = m_dice.below(2) * 20;
     m_common.maxStall = m_dice.between(1s, 2s);
     using enum PlainList::Keeps;
-    const auto keeps = m_dice.pick(std::array{Nothing, Notes, Notes, Everything});
+    const auto keeps = m_dice.pick(std::array{Nothing, Nothing, EverythingAsStore, Everything, Everything});
     m_world.hasOwnMachine = keeps == Nothing;
-    m_common.plainLog = keeps == Everything;
+    m_world.foundsAsBefore = keeps == EverythingAsStore || m_dice.oneIn(4);
+    m_isPlainLog = keeps == Everything;
+    m_common.plainLog = m_isPlainLog && m_world.foundsAsBefore; // Most plain logs have the default options.
     m_world.allowsTrims = m_dice.oneIn(2);
     m_clients.beginLog(keeps);
 }
@@ -103,20 +105,8 @@ Outcome Operator::run(std::uint64_t seed, std::string_view only)
 
 void Operator::play(std::string_view only)
 {
-    const Release oldest = !m_common.plainLog && m_dice.oneIn(3)
-        ? m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::WithoutHistories,
-                                 Release::WithoutProofs})
-        : Release::Current;
-    if (oldest == Release::WithoutDisks)
-        m_common.datagramSize = 0; // as docs/reference/upgrading.md demands
-    const bool isMixed = m_dice.oneIn(2);
-    for (std::size_t left = m_dice.pick(std::array<std::size_t, 6>{2, 3, 3, 3, 4, 5}); left > 0; --left) {
-        Host& host = newJoiner();
-        // docs/reference/upgrading.md rules out founding a cluster with both 0.2.0 and today's release.
-        const Release next = oldest == Release::WithoutDisks ? Release::WithoutIdentities : Release::Current;
-        host.release = isMixed && m_dice.oneIn(2) ? next : oldest;
-        m_members.push_back(&host);
-    }
+    for (std::size_t left = m_dice.pick(std::array<std::size_t, 6>{2, 3, 3, 3, 4, 5}); left > 0; --left)
+        m_members.push_back(&newJoiner());
     found();
     beginStorm();
     for (Host* host : m_members) {
@@ -132,7 +122,7 @@ void Operator::play(std::string_view only)
             --tries;
             continue;
         }
-        if (slip.needsMachine && m_common.plainLog)
+        if (slip.needsMachine && m_isPlainLog)
             continue;
         note("Slip: " + std::string(slip.name));
         skipMessages();
@@ -142,7 +132,12 @@ void Operator::play(std::string_view only)
         m_outcome.slips.insert(slip.name);
         requireHealth();
     }
-    upgradeAll();
+    const auto hasIdentity = [this](const Host* host) {
+        return !host->status().identity.empty()
+            && host->status().identity == m_members.front()->status().identity;
+    };
+    await([&] { return std::ranges::all_of(m_members, hasIdentity); }, "the members have no common identity");
+    requireService(m_members);
     m_clients.setBusy(false);
     m_clients.readAll(*m_dice.pick(m_members));
 }
@@ -156,14 +151,13 @@ void Operator::note(const std::string& text)
 
 void Operator::fail(const std::string& text)
 {
-    std::string& first = m_outcome.brokenAssumption.empty() ? m_outcome.failure : m_outcome.excused;
-    if (!first.empty())
+    if (!m_outcome.failure.empty())
         return;
-    first = text;
+    m_outcome.failure = text;
     note("FAILED: " + text);
     for (const Host* host : m_members) {
         const NodeStatus status = host->status();
-        note(host->id().toString() + " of release " + std::to_string(2 + static_cast<int>(host->release))
+        note(host->id().toString()
              + ": " + (status.isRunning ? std::string(toString(status.role)) : "down")
              + (status.isRecovering ? ", recovering" : "") + ", term " + std::to_string(status.term.value())
              + ", log " + std::to_string(status.firstIndex.value()) + " to "
@@ -177,7 +171,7 @@ void Operator::require(bool holds, const std::string& otherwise)
 {
     if (!holds)
         fail(otherwise);
-    if (!m_outcome.failure.empty() || !m_outcome.excused.empty())
+    if (!m_outcome.failure.empty())
         throw Ended();
 }
 
@@ -244,7 +238,7 @@ Host& Operator::newJoiner(NodeId id)
     for (const Host* member : m_members)
         options.members[member->id()] = member->address();
     options.members[options.id] = newAddress();
-    return m_world.addHost(std::move(options), Release::Current, m_cluster);
+    return m_world.addHost(std::move(options), m_cluster);
 }
 
 // Gives the members the options of a new cluster, except for those that have a file.
@@ -301,24 +295,6 @@ void Operator::giveNewFile(Host& host)
     m_world.start(host);
 }
 
-void Operator::upgradeAll()
-{
-    if (!allAre(Release::Current))
-        note("All members are upgraded.");
-    for (Host* host : m_members) {
-        if (std::exchange(host->release, Release::Current) == Release::Current)
-            continue;
-        restart(*host);
-        m_world.run(m_dice.between(0ms, 600ms));
-    }
-    const auto hasIdentity = [this](const Host* host) {
-        return !host->status().identity.empty()
-            && host->status().identity == m_members.front()->status().identity;
-    };
-    await([&] { return std::ranges::all_of(m_members, hasIdentity); }, "the members have no common identity");
-    requireService(m_members);
-}
-
 Host* Operator::leader() const
 {
     Host* found = nullptr;
@@ -341,11 +317,6 @@ Operator::Hosts Operator::allBut(const Host& host) const
     Hosts others = m_members;
     std::erase(others, &host);
     return others;
-}
-
-bool Operator::allAre(Release atLeast) const
-{
-    return std::ranges::all_of(m_members, [atLeast](const Host* host) { return host->release >= atLeast; });
 }
 
 // ---------------------------------------------------------------- admin requests
@@ -392,7 +363,7 @@ void Operator::remove(Host& host)
     Hosts connected = m_members;
     std::erase_if(connected, [](const Host* member) { return member->side != 0; });
     insist(connected, client::RemoveMember{host.id()});
-    if (host.release == Release::Current && m_dice.oneIn(2)) {
+    if (m_dice.oneIn(2)) {
         awaitLine({&host}, "has been removed");
         require(outcome(host, client::RemoveMember{connected.front()->id()}).starts_with("bad-members"),
                 "a removed node takes orders");

@@ -16,9 +16,6 @@ struct Outcome {
     std::string failure; // the first; empty if there was none
     std::string story;   // what the operator did, and the nodes' logs
     std::string loss;    // the first write that a broken assumption has cost
-    // After a member of 0.3.0 has broken this one, the run promises nothing more. What goes wrong then is no `failure`.
-    std::string_view brokenAssumption;
-    std::string excused;
     std::set<std::string_view> slips;
     Duration duration{};
     std::uint64_t acknowledged = 0, datagrams = 0, fingerprint = 0;
@@ -59,7 +56,6 @@ private:
     void restart(Host& host);
     void deleteFile(Host& host);
     void giveNewFile(Host& host);
-    void upgradeAll();
 
     void beginStorm();
     void stir(std::uint64_t storm);
@@ -69,7 +65,6 @@ private:
     Host* leader() const;
     Host& awaitLeader();
     Hosts allBut(const Host& host) const;
-    bool allAre(Release atLeast) const;
     std::shared_ptr<std::string> order(Host& at, const AdminOrder& order);
     std::string outcome(Host& at, const AdminOrder& order);
     void insist(const Hosts& at, const AdminOrder& order);
@@ -167,7 +162,8 @@ private:
     bool mistypeAdd();
     bool delayOrder();
     bool restartAmidEntry();
-    bool changeRelease();
+    // oldfiles.cpp
+    bool upgrade();
 
     World m_world;
     Dice& m_dice;
@@ -175,6 +171,7 @@ private:
     Clients m_clients;
     Outcome m_outcome;
     NodeOptions m_common; // what all nodes share
+    bool m_isPlainLog = false;
     int m_cluster = 0;
     std::size_t m_ids = 0;
     quint16 m_ports = 7'000;

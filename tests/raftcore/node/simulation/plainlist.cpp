@@ -110,24 +110,19 @@ void PlainList::judge()
         return std::ranges::subrange(m_slots.upper_bound(span.after), m_slots.upper_bound(span.last));
     };
     const auto hasValue = [](const auto& slot) { return slot.second.value.has_value(); };
-    const auto mustBeKept = [this](const auto& slot) {
-        const std::optional<std::string>& value = slot.second.value;
-        return value
-            && (m_keeps == Keeps::Everything || (m_keeps == Keeps::Notes && value->starts_with("note ")));
-    };
     for (const Span& span : m_absent) {
-        if (std::ranges::any_of(within(span), mustBeKept))
+        if (m_keeps != Keeps::Nothing && std::ranges::any_of(within(span), hasValue))
             m_fail("a value is gone after " + entryNamed(span.after));
     }
     for (const Span& span : m_withoutValue) {
         if (std::ranges::any_of(within(span), hasValue))
             m_fail("a condition held although a value follows " + entryNamed(span.after));
     }
-    // Outside a plain log, a snapshot may have replaced the entries that a condition is about.
+    // With a state machine, a snapshot may have replaced the entries that a condition is about.
     for (const Span& span : m_withValue) {
         const bool isKnown =
             span.after + static_cast<std::uint64_t>(std::ranges::distance(within(span))) == span.last;
-        if (m_keeps == Keeps::Everything && isKnown && std::ranges::none_of(within(span), hasValue))
+        if (m_keeps != Keeps::Nothing && isKnown && std::ranges::none_of(within(span), hasValue))
             m_fail("log-moved, although no value follows " + entryNamed(span.after));
     }
     for (const std::string& note : m_refused) {

@@ -15,7 +15,7 @@ namespace raft::simulation {
 class PlainList {
 public:
     using Fail = std::function<void(const std::string&)>;
-    enum class Keeps : std::uint8_t { Nothing, Notes, Everything };
+    enum class Keeps : std::uint8_t { Nothing, EverythingAsStore, Everything };
 
     PlainList(Keeps keeps, Fail fail) : m_keeps(keeps), m_fail(std::move(fail)) { }
 

@@ -3,7 +3,6 @@
 
 #include "raftcore/node/keyvaluemachine.h"
 
-#include <sstream>
 #include <utility>
 
 namespace raft::simulation {
@@ -26,26 +25,6 @@ private:
     Watch m_watch;
 };
 
-// A simulated node of any release serves readers as today's does, and needs its note on the log for that.
-std::string notesOf(Release release, const std::string& notes)
-{
-    if (release == Release::WithoutProofs)
-        return withNewestTerms(Roster::notesForBackup(notes), 64);
-    if (release == Release::WithoutHistories && !notes.empty())
-        return notes.substr(0, std::min(notes.find("\nhistory"), notes.find("\nlog "))) + "\nlog "
-            + Roster::logNoteIn(notes);
-    if (release != Release::WithoutIdentities)
-        return release == Release::Current ? notes : "";
-    std::istringstream lines(notes);
-    std::string kept;
-    for (std::string line; std::getline(lines, line);) {
-        if (line.starts_with("founders") || line.starts_with("disks") || line.starts_with("log ")
-            || line == "upgraded")
-            kept += line + '\n';
-    }
-    return kept;
-}
-
 } // namespace
 
 Process::Process(World& world, Host& host)
@@ -54,8 +33,8 @@ Process::Process(World& world, Host& host)
     , m_epoch(world.now())
     , m_client(host.id().toString() + '-' + randomId(world.dice.next()).substr(5))
     , m_node(optionsOf(host),
-             {m_client, host.release >= Release::WithoutHistories ? randomId(world.dice.next()) : "",
-              world.dice.next(), host.release >= Release::WithoutProofs ? randomId(world.dice.next()) : ""},
+             {m_client, (world.foundsAsBefore ? randomId : Roster::newIdentity)(world.dice.next()),
+              world.dice.next(), randomId(world.dice.next())},
              *this, m_status)
 { }
 
@@ -94,12 +73,11 @@ Result<Ok> Process::start()
 {
     const bool isNew = !m_host.file;
     if (isNew) {
-        m_host.file = {{}, randomId(m_world.dice.next()), notesOf(m_host.release, m_node.firstNotes())};
+        m_host.file = {{}, randomId(m_world.dice.next()), m_node.firstNotes()};
         m_host.file->restored.incarnation = Incarnation();
         m_host.file->restored.hasForgotten = m_host.options.lostFile || m_host.options.joins;
     }
     File& file = *m_host.file;
-    file.notes = notesOf(m_host.release, file.notes);
     file.restored.incarnation = file.restored.incarnation.next();
     storage::Contents contents{file.restored, file.diskId, isNew, {}, file.notes};
     file.restored.hasForgotten = file.restored.hasForgotten || m_host.options.restoredFile;
@@ -235,7 +213,7 @@ void Process::write(Persist persist)
 
 void Process::writeNotes(const std::string& notes)
 {
-    store([kept = notesOf(m_host.release, notes)](File& file) { file.notes = kept; },
+    store([notes](File& file) { file.notes = notes; },
           [](EmbeddedNode& node) { node.notesStored(); });
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The contract of docs/reference/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
-#include "raftcore/node/newcluster.h"
 #include "tests/raftcore/node/simulation/threelogs.h"
 
 #include <numeric>
@@ -8,119 +7,73 @@
 using namespace raft;
 using namespace raft::simulation;
 
-namespace {
-
-// With the store as a state machine of the user's, a node compacts as release 0.7.0 did.
-void keepNothing(NodeOptions& options)
-{
-    options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
-}
-
-// The node then greets as such a release does, and its file notes no choice of a machine.
-void makeOld(ThreeLogs& logs, std::size_t at)
-{
-    logs.hosts[at].release = Release::WithoutHistories;
-    logs.restart(at);
-    logs.run(1s);
-}
-
-} // namespace
-
 class ReplicatedLogTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void anEntryIsKeptUnlessTheStoreUnderstandsIt()
+    void theDefaultOptionsKeepEntriesOfAnyText()
     {
-        Dice dice(1);
-        for (int round = 0; round < 5'000; ++round) {
-            Entry entry;
-            for (std::size_t left = dice.below(8); left > 0; --left)
-                entry.data += dice.pick(std::array{"set ", "get ", "del ", "cas ", "get", " ", "x"});
-            const bool isUnderstood =
-                KeyValueMachine().apply(entry).text.find("expected") == std::string::npos;
-            QVERIFY2(KeyValueMachine::isCommand(entry.data) == isUnderstood, entry.data.c_str());
-        }
-    }
-
-    void aMistypedCommandCostsItsOwnBytes()
-    {
-        ThreeLogs logs;
-        logs.append({"set x 1"});
-        logs.compact();
-        const std::string before = logs.snapshot(0);
-        QCOMPARE(before.front(), '\1'); // Earlier releases can read it.
-        const Index typo = logs.append({"set x 1", "ste x 2"});
-        for (std::size_t round = 0; round < 6; ++round) {
-            logs.append(std::vector<std::string>(100, "set x 1"));
-            logs.lead(round % 3);
+        ThreeLogs logs([](NodeOptions& options) { options.snapshotEntries = 5; });
+        QStringList all;
+        const auto appendSome = [&](std::size_t at) {
+            for (int round = 0; round < 20; ++round) {
+                std::string text;
+                for (std::size_t left = logs.dice.below(5); left > 0; --left)
+                    text += logs.dice.pick(std::array{"set ", "get ", "del ", "cas ", "x ", "x", "trim 3", "plain-log"});
+                const Answer answer = logs.await(logs.hosts[at], AppendRequest{{text}, {}, {}});
+                QCOMPARE(std::get<RequestAccepted>(answer).result, "");
+                all << QString::fromStdString(text);
+            }
             logs.compact();
-        }
-        QVERIFY(logs.snapshot(0).size() <= before.size() + 20);
-        QVERIFY(logs.hosts[0].file->restored.log.isEmpty());
-        QCOMPARE(logs.hosts[0].status().firstIndex, typo);
-        logs.append({"set y 1"});
-        QCOMPARE(logs.read(1), "ste x 2,set y 1");
-        QCOMPARE(logs.subscribe(1, typo), "ste x 2,set y 1");
-        QCOMPARE(logs.subscribe(1, typo + 5), "bad-request"); // It would miss commands.
-    }
-
-    void oneMemberChoosesAPlainLogForAllAndForGood()
-    {
-        ThreeLogs logs([](NodeOptions& options) { options.plainLog = options.id == NodeId("S2"); });
-        QCOMPARE(
-            std::get<RequestAccepted>(logs.await(logs.hosts[0], AppendRequest{{"note"}, Index(), Term()}))
-                .result,
-            "");
-        logs.append({"set x 1", "", "get x"}, 2);
-        logs.compact();
-        logs.kill(logs.hosts[1]);
-        logs.hosts[1].file.reset();
-        logs.hosts[1].options.plainLog = false;
-        logs.hosts[1].options.lostFile = true;
+        };
+        appendSome(1);
+        logs.kill(logs.hosts[0]);
+        logs.hosts[0].file.reset();
+        logs.hosts[0].options.lostFile = true;
+        appendSome(2);
         for (std::size_t at = 0; at < 3; ++at)
             logs.restart(at);
         for (const ReadMode mode : {ReadMode::ReadIndex, ReadMode::Log})
-            QCOMPARE(codeIn(logs.await(logs.hosts[1], ReadRequest{"get x", mode})), "bad-request");
-        logs.run(3s);
-        logs.append({"del x"}, 1);
-        logs.compact();
-        QVERIFY(logs.hosts[1].status().isPlainLog);
-        QCOMPARE(logs.read(1, Index(1)), "note,set x 1,,get x,del x");
+            QCOMPARE(codeIn(logs.await(logs.hosts[0], ReadRequest{"get x", mode})), "bad-request");
+        logs.run(2s);
+        const Host& joiner = logs.startJoiner();
+        QCOMPARE(logs.order(1, client::AddMember{joiner.id(), joiner.address()}), "ok");
+        appendSome(3);
+        QCOMPARE(logs.restore(3), "ok");
+        for (std::size_t at = 0; at < 5; ++at) {
+            QVERIFY(logs.hosts[at].status().isPlainLog && !hasLogged(logs.hosts[at], "key-value"));
+            QCOMPARE(logs.read(at), all.join(','));
+        }
     }
 
-    void aPlainLogWaitsForOldMembersAndAnEmptyStore()
+    // A founder restarts with an uncommitted no-op entry, or is killed before it has noted the identity.
+    void aNewClusterIsAPlainLogWhateverHappensToItsFirstElection()
     {
-        ThreeLogs logs;
-        logs.hosts[2].release = Release::WithoutProofs;
-        logs.restart(2);
-        logs.append({"a", "get milk"});
-        Host& chooser = logs.hosts[1];
-        chooser.options.plainLog = true;
-        chooser.options.snapshotEntries = 1;
-        logs.restart(1);
-        logs.run(2s);
-        QVERIFY(chooser.log.find("because S3 runs an earlier release") != std::string::npos);
-        QCOMPARE(logs.order(0, Trim{Index(1)}), "bad-request");
-        logs.append({"set alarm 7"}, 1);
-
-        logs.hosts[2].release = Release::Current;
-        logs.restart(2);
-        logs.run(2s);
-        QVERIFY(chooser.log.find("alarm") != std::string::npos);
-        QCOMPARE(std::get<RequestAccepted>(logs.await(chooser, ReadRequest{"get alarm"})).result, "7");
-        logs.append({"del alarm"}, 1);
-        logs.compact();
-        for (std::size_t at = 0; at < 3; ++at) {
-            QVERIFY(logs.hosts[at].status().isPlainLog);
-            QCOMPARE(logs.read(at), "a,get milk,set alarm 7,del alarm");
+        for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+            World world(seed);
+            world.applied = [](const Host&, Index, const Entry&, std::uint64_t) { QFAIL("an entry is executed"); };
+            const Addresses members{{NodeId("S1"), {QHostAddress::LocalHost, 7'001}},
+                                    {NodeId("S2"), {QHostAddress::LocalHost, 7'002}}};
+            for (const auto& [id, address] : members)
+                world.start(world.addHost({.id = id, .members = members}, 0));
+            for (Host& host : world.hosts)
+                world.submit(host, AppendRequest{{"set x 1"}, {}, {}}, [](const Answer&) { });
+            QVERIFY(world.runUntil([&] { return !world.hosts[0].status().lastIndex.isZero(); }, 10s));
+            world.run(world.dice.between(0ms, 4ms));
+            for (Host& host : world.hosts)
+                world.kill(host);
+            for (Host& host : world.hosts)
+                world.start(host);
+            QCOMPARE(codeIn(world.await(world.hosts[1], AppendRequest{{"set x 2"}, {}, {}})), "ok");
+            world.run(1s);
+            QVERIFY(world.hosts[0].status().isPlainLog && world.hosts[1].status().isPlainLog);
         }
     }
 
     void skippedBatchesHaveNoValueAfterARestart()
     {
         ThreeLogs logs([](NodeOptions& options) {
-            keepNothing(options);
+            giveStore(options);
             options.keptEntries = 100;
         });
         const AppendRequest batch{{"a", "b"}, {}, {}, logs.openSession(), 0, 1};
@@ -195,7 +148,7 @@ private Q_SLOTS:
         logs.hold = [](const Host&, const Host&, std::string_view datagram) {
             return datagram.find("fragment") != std::string::npos ? 500ms : 0ms;
         };
-        QVERIFY(logs.read(1).endsWith("x,last,a,b"));
+        QVERIFY(logs.read(1).endsWith("x,last,set x 1,a,set x 2,b,set x 3"));
         QVERIFY(logs.hosts[1].status().appliedIndex < logs.hosts[0].status().appliedIndex);
     }
 
@@ -239,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(std::accumulate(sizes.begin(), sizes.end(), std::size_t{0}) < 6 * *sizes.rbegin());
     }
 
-    void aRestoreMovesTheEntriesAndTheirReplies()
+    void aRestoreMovesTheEntriesAndEndsTheSessions()
     {
         ThreeLogs logs;
         const Index trimmed = logs.append({"gone"});
@@ -250,98 +203,66 @@ private Q_SLOTS:
         const Index old = std::get<RequestAccepted>(logs.await(logs.hosts[0], batch)).lastIndex;
         QCOMPARE(logs.ask(0, batch), "ok");
 
-        const File& file = *logs.hosts[0].file;
-        const NodeOptions options{.id = NodeId("R"),
-                                  .members = {{NodeId("R"), {QHostAddress::LocalHost, 8'000}}}};
-        const auto made =
-            makeNewCluster(file.restored.snapshot, file.restored.log, file.notes, options, 1, 1'000s);
-        Host& restored = logs.addHost(options, Release::Current, 1);
-        restored.file = {made->restored, "d1", made->notes};
-        logs.start(restored);
-        QCOMPARE(logs.read(3), "a,b");
+        QCOMPARE(logs.restore(0), "ok");
+        QCOMPARE(logs.read(3), "a,set x 1,b");
         QCOMPARE(logs.read(3, old), "bad-request");
-        QCOMPARE(logs.read(3, old + made->indexShift), "b");
-        QCOMPARE(std::get<RequestAccepted>(logs.await(restored, batch)).lastIndex, old + made->indexShift);
+        QCOMPARE(logs.read(3, old + logs.indexShift), "b");
         QCOMPARE(logs.ask(3, {{"c"}, old, {}}), "log-moved");
+
+        const auto endedByRestore = [&](std::size_t at, Index session) {
+            const Answer answer = logs.await(logs.hosts[at], AppendRequest{{"c"}, {}, {}, session, 0, 2});
+            return std::get<why::SessionUnknown>(std::get<RequestRejected>(answer).reason).endedByRestore;
+        };
+        QVERIFY(endedByRestore(3, batch.session));
+        QVERIFY(endedByRestore(3, logs.openSession())); // The backup does not have it.
+        const Index closed = std::get<RequestAccepted>(logs.await(logs.hosts[3], RegisterRequest{})).lastIndex;
+        QCOMPARE(codeIn(logs.await(logs.hosts[3], CloseRequest{closed})), "ok");
+        QVERIFY(!endedByRestore(3, closed) && !endedByRestore(0, Index(999)));
+        QCOMPARE(logs.restore(3), "ok");
+        QVERIFY(endedByRestore(4, closed));
     }
 
-    void anOldFileKeepsWhatItStillHas()
-    {
-        ThreeLogs logs([](NodeOptions& options) {
-            keepNothing(options);
-            options.keptEntries = 2;
-        });
-        for (std::size_t at = 0; at < 3; ++at)
-            makeOld(logs, at);
-        logs.append({"discarded", "a", "b"});
-        logs.compact();
-        logs.append({"c"});
-        logs.hosts[1].release = Release::Current;
-        logs.hosts[1].options.stateMachine = nullptr;
-        logs.hosts[1].options.keptEntries = 0;
-        for (int round = 0; round < 3; ++round) {
-            logs.restart(1);
-            logs.run(1s);
-            QCOMPARE(logs.read(1), "a,b,c");
-            if (round == 1)
-                logs.compact();
-        }
-    }
-
-    void anOldLeaderErasesNothingThatANewMemberKeeps()
-    {
-        ThreeLogs logs([](NodeOptions& options) {
-            if (options.id != NodeId("S3"))
-                keepNothing(options);
-        });
-        makeOld(logs, 1);
-        makeOld(logs, 0);
-        logs.append({"in its snapshot"});
-        logs.compact();
-        const Index last = logs.append({"in its log"});
-        logs.run(5ms);
-        logs.kill(logs.hosts[2]);
-        logs.lead(1);
-        logs.append({"never seen"});
-        logs.compact();
-        logs.start(logs.hosts[2]);
-        logs.run(1s);
-        QVERIFY(logs.hosts[2].log.find("none of the entries " + std::to_string(last.value() + 1))
-                != std::string::npos);
-        QVERIFY(hasLogged(logs.hosts[2], "runs release 0.7.0 or earlier"));
-        logs.append({"later"});
-        for (int round = 0; round < 2; ++round, logs.compact()) {
-            logs.restart(2);
-            QCOMPARE(valuesIn(logs.await(logs.hosts[2], RangeRequest{Index(1), last})),
-                     "in its snapshot,in its log");
-            QCOMPARE(logs.read(2, Index(1)), "bad-request"); // A reader must not pass over the loss.
-            QCOMPARE(logs.read(2), "later");
-        }
-    }
-
-    void aNewMemberKnowsThatItsPeersTrim()
+    void aSerialThatStandsForAnotherBatchIsNotAccepted()
     {
         ThreeLogs logs;
-        const Index last = logs.append({"note"});
-        const Host& joiner =
-            logs.startJoiner(); // All three refuse its greeting, and one never sends another.
-        logs.run(500ms);
-        logs.kill(logs.hosts[1]);
-        QCOMPARE(logs.order(0, client::AddMember{joiner.id(), joiner.address()}), "ok");
-        QCOMPARE(logs.order(3, Trim{last}), "ok");
+        const Index session = logs.openSession();
+        QCOMPARE(logs.ask(0, {{"a", "b"}, {}, {}, session, 0, 1}), "ok");
+        for (int round = 0; round < 2; ++round, logs.compact()) {
+            for (std::size_t at = 0; at < 3; ++at) {
+                QCOMPARE(logs.ask(at, {{"c"}, {}, {}, session, 0, 1}), "bad-request");
+                QCOMPARE(logs.ask(at, {{"a", "c"}, {}, {}, session, 0, 1}), "bad-request?");
+                QCOMPARE(logs.ask(at, {{"a", "b"}, {}, {}, session, 0, 1}), "ok");
+            }
+        }
+        QCOMPARE(logs.read(1), "a,b");
+    }
+
+    void aRangeThatExceedsAResponseNamesTheWayToPageIt()
+    {
+        ThreeLogs logs;
+        for (int round = 0; round < 126; ++round)
+            logs.append(std::vector<std::string>(4'000, "t"));
+        for (Host& host : logs.hosts) {
+            const Answer answer = logs.await(host, RangeRequest{Index(1), Index(UINT64_MAX), true});
+            QVERIFY(std::get<why::BadRequest>(std::get<RequestRejected>(answer).reason)
+                        .detail.ends_with("IndexRange::toEnd(from, count, bytes)"));
+        }
+        const Answer page = logs.await(logs.hosts[0], RangeRequest{Index(1), Index(500'000), true});
+        QCOMPARE(std::get<RequestAccepted>(page).entries.size(), 500'000U);
+        QCOMPARE(codeIn(logs.await(logs.hosts[0], RangeRequest{Index(1), Index(UINT64_MAX), true, 1'000})), "ok");
     }
 
     void aRetryNamesItsTermAfterItsEntriesAreGone_data()
     {
-        QTest::addColumn<QString>("value");
-        QTest::newRow("trimmed") << "note";
-        QTest::newRow("compacted") << "set x 1";
+        QTest::addColumn<bool>("isStore");
+        QTest::newRow("trimmed") << false;
+        QTest::newRow("compacted") << true;
     }
     void aRetryNamesItsTermAfterItsEntriesAreGone()
     {
-        QFETCH(const QString, value);
-        ThreeLogs logs;
-        const AppendRequest batch{{value.toStdString()}, {}, {}, logs.openSession(), 0, 1};
+        QFETCH(const bool, isStore);
+        ThreeLogs logs(isStore ? giveStore : [](NodeOptions&) { });
+        const AppendRequest batch{{"set x 1"}, {}, {}, logs.openSession(), 0, 1};
         const auto first = std::get<RequestAccepted>(logs.await(logs.hosts[0], batch));
         for (std::size_t round = 1; round <= 6; ++round)
             logs.lead(round % 3);
@@ -377,37 +298,10 @@ private Q_SLOTS:
         }
     }
 
-    void aStoreSaysOnceThatItHoldsNotesAndCommands_data()
-    {
-        QTest::addColumn<bool>("isPlainLog");
-        QTest::addColumn<QString>("first");
-        QTest::addColumn<QString>("second");
-        QTest::addColumn<int>("lines");
-        QTest::newRow("a note first") << false << "call Ann" << "get milk" << 1;
-        QTest::newRow("a command first") << false << "get milk" << "call Ann" << 1;
-        QTest::newRow("only notes") << false << "call Ann" << "buy milk" << 0;
-        QTest::newRow("only commands") << false << "set x 1" << "get milk" << 0;
-        QTest::newRow("a plain log") << true << "call Ann" << "get milk" << 0;
-    }
-    void aStoreSaysOnceThatItHoldsNotesAndCommands()
-    {
-        QFETCH(const bool, isPlainLog);
-        QFETCH(const QString, first);
-        QFETCH(const QString, second);
-        ThreeLogs logs([=](NodeOptions& options) { options.plainLog = isPlainLog; });
-        logs.append({first.toStdString()});
-        logs.await(logs.hosts[1], ReadRequest{"get x", ReadMode::Log});
-        logs.compact();
-        QVERIFY(!hasLogged(logs.hosts[1], "plainLog"));
-        for (int round = 0; round < 3; ++round, logs.run(70s))
-            logs.append({second.toStdString()});
-        QTEST(static_cast<int>(QString::fromStdString(logs.hosts[1].log).count("plainLog")), "lines");
-    }
-
     // S2 lags behind in some rounds, so that it fetches a part of the page from the leader.
     void pagesEndBeforeTheValueThatExceedsTheirSize()
     {
-        ThreeLogs logs([](NodeOptions& options) { options.plainLog = true; });
+        ThreeLogs logs;
         logs.hold = [](const Host&, const Host& to, std::string_view datagram) {
             return to.id() == NodeId("S2") && datagram.find("note") != std::string::npos
                     && datagram.find("append_entries") != std::string::npos

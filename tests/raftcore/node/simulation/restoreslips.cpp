@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Slips in restoring a cluster. Most of them break an assumption, and the operator mends them by the nodes' advice.
+#include "tests/raftcore/node/simulation/oldfiles.h"
 #include "tests/raftcore/node/simulation/operator.h"
 
 #include <algorithm>
@@ -29,7 +30,7 @@ std::string Operator::read(Host& at, const std::string& key)
 {
     if (!m_world.hasOwnMachine && !logHas(at, "remember " + key))
         return "its note is not in the log";
-    if (m_common.plainLog)
+    if (m_isPlainLog)
         return logHas(at, "set " + key + " yes") ? "yes" : "its command is not in the log";
     const Answer answer = m_world.await(at, ReadRequest{"get " + key, ReadMode::ReadIndex});
     const auto* accepted = std::get_if<RequestAccepted>(&answer);
@@ -75,7 +76,7 @@ void Operator::requireStrangersHarmless(const Hosts& healthy, const Hosts& stran
 // A minority is out of reach during the restore, and keeps its files. It may be left over from an earlier restore.
 bool Operator::restoreCluster()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     const std::string keepsake = writeKeepsake();
     Host& source = *m_dice.pick(m_members);
@@ -95,8 +96,8 @@ bool Operator::restoreCluster()
             if (host->side == 0 || m_dice.oneIn(2))
                 m_world.kill(*host);
         }
-        const bool isOld = m_dice.oneIn(2) && !leftOut.front()->process;
-        leftOut.front()->release = isOld ? Release::WithoutHistories : Release::Current;
+        if (m_dice.oneIn(2) && !leftOut.front()->process)
+            makeOld(*leftOut.front()->file, Release::WithoutHistories);
         m_world.run(200ms);
         m_clients.forget();
         note("The cluster is restored at " + source.id().toString() + " without "
@@ -113,11 +114,6 @@ bool Operator::restoreCluster()
         for (Host* host : included)
             host->log.clear();
         requireStrangersHarmless(included, leftOut);
-        if (isOld) {
-            awaitLine(included, "left out of a forced recovery");
-            leftOut.front()->release = Release::Current;
-            restart(*leftOut.front());
-        }
         for (const Host* host : leftOut) {
             await([&] { return host->failure.has_value(); }, "a member that was left out does not stop");
             require(host->failure->find("forced recovery") != std::string::npos,
@@ -137,7 +133,7 @@ bool Operator::restoreWithoutLostFile()
     const auto isFounder = [this](const Host* host) {
         return !host->options.joins && !host->wasAdded && host->options.members.size() == m_members.size();
     };
-    if (m_members.size() < 3 || !allAre(Release::Current) || !std::ranges::all_of(m_members, isFounder))
+    if (m_members.size() < 3 || !std::ranges::all_of(m_members, isFounder))
         return false;
     const std::string keepsake = writeKeepsake();
     Host& source = *m_dice.pick(m_members);
@@ -163,7 +159,7 @@ bool Operator::restoreWithoutLostFile()
 // The only member that the restored node meets has not heard from it since the backup. Nothing may be lost.
 bool Operator::declareRestore()
 {
-    if (m_members.size() != 3 || !allAre(Release::Current))
+    if (m_members.size() != 3)
         return false;
     Host& host = *m_dice.pick(m_members);
     Host& behind = *m_dice.pick(allBut(host));
@@ -188,7 +184,7 @@ bool Operator::declareRestore()
 // The same without a declaration, so writes are lost. The member that has them must not serve beside the others.
 bool Operator::forgetTooSoon()
 {
-    if (m_members.size() != 3 || !allAre(Release::Current))
+    if (m_members.size() != 3)
         growFromOneFounder(2);
     Host& host = *m_dice.pick(m_members);
     Host& behind = *m_dice.pick(allBut(host));
@@ -231,8 +227,6 @@ bool Operator::forgetTooSoon()
 // Any write can be lost. But nodes that serve together must have one state, which Clients checks.
 bool Operator::breakEverything()
 {
-    if (!allAre(Release::Current))
-        return false;
     m_clients.expectLoss();
     std::map<Host*, std::vector<File>> copies;
     for (int round = 0; round < 12; ++round) {
@@ -298,7 +292,7 @@ bool Operator::loseOnlyFounder()
 
 bool Operator::moveAddedMembers()
 {
-    if (!allAre(Release::Current) || std::ranges::none_of(m_members, &Host::wasAdded))
+    if (std::ranges::none_of(m_members, &Host::wasAdded))
         growFromOneFounder(1 + m_dice.below(3));
     if (Host* first = m_members.front(); m_members.size() > 2 && !first->wasAdded && m_dice.oneIn(2))
         remove(*first);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_SLIP=NAME makes only that slip. A single seed prints
 // its story. With RAFTARIUM_FIRST_FAILURE=1, the first seed that fails is the last.
+#include "tests/raftcore/node/simulation/oldfiles.h"
 #include "tests/raftcore/node/simulation/operator.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
@@ -21,7 +22,7 @@ void foundThree(World& world)
     for (const auto& [id, address] : options.members) {
         raft::NodeOptions own = options;
         own.id = id;
-        world.addHost(std::move(own), Release::Current, 0);
+        world.addHost(std::move(own), 0);
     }
 }
 
@@ -43,7 +44,7 @@ private Q_SLOTS:
         std::map<std::string_view, std::uint64_t> made;
         // The rest is likely to show the same fault.
         const std::uint64_t maxFailures = qEnvironmentVariableIsSet("RAFTARIUM_FIRST_FAILURE") ? 1 : 3;
-        std::uint64_t runs = 0, failed = 0, excused = 0, acknowledged = 0;
+        std::uint64_t runs = 0, failed = 0, acknowledged = 0;
         raft::Duration duration{};
         for (std::uint64_t seed = first; seed <= last && failed < maxFailures; ++seed) {
             const Outcome outcome = Operator::run(seed, only);
@@ -56,17 +57,14 @@ private Q_SLOTS:
             }
             for (const std::string_view slip : outcome.slips)
                 ++made[slip];
-            excused += outcome.brokenAssumption.empty() ? 0U : 1U;
             acknowledged += outcome.acknowledged;
             duration += outcome.duration;
         }
-        qInfo().nospace() << failed << " of " << runs << " runs failed, and " << excused
-                          << " promised nothing; " << acknowledged << " writes in "
+        qInfo().nospace() << failed << " of " << runs << " runs failed; " << acknowledged << " writes in "
                           << duration.count() / 1'000'000 << " cluster seconds";
         QCOMPARE(failed, 0);
         if (runs < 300 || !only.empty())
             return;
-        QVERIFY(excused < runs / 10);
         for (const std::string_view slip : slips)
             QVERIFY2(made[slip] >= runs / 100, std::string(slip).c_str());
     }
@@ -148,38 +146,24 @@ private Q_SLOTS:
         QVERIFY(isLost);
     }
 
-    void aMemberStopsIfARecoveryGaveUpItsEntries_data()
-    {
-        QTest::addColumn<bool>("isLeaderOld");
-        QTest::addColumn<bool>("missesFirstEntry");
-        QTest::newRow("leader of 0.4.0") << true << false;
-        QTest::newRow("follower of 0.4.0") << false << false;
-        // The leader then sends only heartbeats, and the replies name an index beyond its log.
-        QTest::newRow("follower of 0.4.0 that misses the leader's first entry") << false << true;
-    }
-
-    // Release 0.4.0 shows no history, so neither the epoch nor the outline of its log can keep such a member out.
+    // A file of 0.4.0 has no epoch and no history, so neither can keep out a member that a recovery of that time left out.
     void aMemberStopsIfARecoveryGaveUpItsEntries()
     {
-        QFETCH(bool, isLeaderOld);
-        QFETCH(bool, missesFirstEntry);
         World world(1);
         world.applied = [](const Host&, raft::Index, const raft::Entry&, std::uint64_t) { };
         foundThree(world);
         Host &forced = world.hosts[0], &emptied = world.hosts[1], &ahead = world.hosts[2];
         ahead.options.electionTimeoutMin = 60s; // Its own election would save its entries.
         ahead.options.electionTimeoutMax = 120s;
-        for (Host& host : world.hosts) {
-            host.release = (&host != &ahead) == isLeaderOld ? Release::WithoutHistories : Release::Current;
+        for (Host& host : world.hosts)
             world.start(host);
-        }
         world.run(2s);
         const File backup = *forced.file;
         for (int i = 0; i < 10; ++i, world.run(100ms))
             world.submit(forced, raft::AppendRequest{{"set x 1"}, {}, {}}, [](const raft::Answer&) { });
+        ahead.side = 1;
         world.kill(forced);
         world.kill(emptied);
-        world.run(100ms);
         const raft::Index restoredEnd = backup.restored.log.lastIndex();
         QVERIFY(ahead.status().commitIndex > restoredEnd + 5);
 
@@ -189,13 +173,18 @@ private Q_SLOTS:
         world.start(forced);
         world.start(emptied);
         world.forceRecovery(forced);
-        QVERIFY(world.runUntil([&] { return forced.status().epoch > 0 || isLeaderOld; }, 10s));
-        ahead.side = missesFirstEntry ? 1 : 0;
-        QVERIFY(world.runUntil([&] { return forced.status().commitIndex > restoredEnd; }, 10s));
+        world.run(5s);
+        QVERIFY(forced.status().commitIndex > restoredEnd);
+        forced.options.restoredFile = false;
+        for (Host* host : {&forced, &emptied}) {
+            world.kill(*host);
+            makeOld(*host->file, Release::WithoutHistories);
+            world.start(*host);
+        }
+        world.run(2s);
         ahead.side = 0;
-        QVERIFY(world.runUntil([&] { return ahead.failure.has_value(); }, 10s));
-        QVERIFY2(ahead.failure->find("has another entry at index") != std::string::npos,
-                 ahead.failure->c_str());
+        world.runUntil([&] { return ahead.failure.has_value(); }, 400s);
+        QVERIFY2(ahead.failure.value_or("").find("forced recovery") != std::string::npos, ahead.log.c_str());
     }
 
     void theNextLeaderGetsAnAddUnlessItWasCanceled_data()
@@ -229,7 +218,7 @@ private Q_SLOTS:
             options.id = raft::NodeId::numbered(4);
             options.joins = true;
             options.members[options.id] = {QHostAddress::LocalHost, 7'004};
-            Host& joiner = world.addHost(std::move(options), Release::Current, 0);
+            Host& joiner = world.addHost(std::move(options), 0);
             const auto order = [&world](Host& at, const raft::AdminOrder& what) {
                 auto result = std::make_shared<QString>();
                 world.administer(at, what, [result](const raft::Answer& answer) {

@@ -12,26 +12,6 @@ bool Operator::onlyStorm()
     return true;
 }
 
-// One member is upgraded, or goes back.
-bool Operator::changeRelease()
-{
-    Host& host = *m_dice.pick(m_members);
-    beginStorm();
-    m_world.run(m_dice.between(0ms, 500ms));
-    m_world.kill(host);
-    if (host.release == Release::Current)
-        host.release = m_dice.pick(std::array{Release::WithoutHistories, Release::WithoutProofs});
-    else if (host.release >= Release::WithoutHistories)
-        host.release = Release::Current;
-    else
-        host.release =
-            m_dice.pick(std::array{Release::WithoutIdentities, Release::WithoutHistories, Release::Current});
-    m_world.start(host);
-    m_world.run(m_dice.between(0ms, 1s));
-    endStorm();
-    return true;
-}
-
 // ---------------------------------------------------------------- slow state machines
 
 bool Operator::blockLeader()
@@ -92,8 +72,6 @@ void Operator::endSlowness()
 // No step is long enough for an election, but together they let the requests time out.
 bool Operator::slowEveryStep()
 {
-    if (!allAre(Release::Current))
-        return false;
     beginSlowness();
     Host& slow = awaitLeader();
     const bool areAllSlow = m_dice.oneIn(3);
@@ -116,7 +94,7 @@ bool Operator::slowEveryStep()
 // No step is slow, but requests come faster than the leader applies them.
 bool Operator::slowRequests()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     beginSlowness();
     Host& slow = awaitLeader();
@@ -132,7 +110,7 @@ bool Operator::slowRequests()
 
 bool Operator::hangDisk()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     for (Host* host : m_members) { // so that none has been slow
         restart(*host);
@@ -154,7 +132,7 @@ bool Operator::hangDisk()
 
 bool Operator::giveWrongOption()
 {
-    if (m_members.size() < 3 || !allAre(Release::WithoutIdentities))
+    if (m_members.size() < 3)
         return false;
     Host& host = *m_dice.pick(m_members);
     const NodeOptions right = host.options;
@@ -190,14 +168,14 @@ bool Operator::giveWrongOption()
 }
 
 // Each member may restart with a state machine that the cluster lacks, or the reverse. One may have lost its file too.
-// mixedoptions_test also mixes the founders' options, and those of restores.
+// mixedoptions_test also mixes the founders' options and those of restores, and gives a store a state machine.
 bool Operator::giveOtherLog()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3 || (!m_isPlainLog && !m_world.hasOwnMachine))
         return false;
     const std::string keepsake = writeKeepsake();
     const auto knowsChoice = [](const Host* host) {
-        return Roster::hasOwnMachineIn(host->file->notes).has_value();
+        return Roster::inNotes(host->file->notes).hasOwnMachine().has_value();
     };
     await([&] { return std::ranges::all_of(m_members, knowsChoice); },
           "a file does not note the cluster's choice");
@@ -232,7 +210,7 @@ bool Operator::giveOtherLog()
 bool Operator::giveWrongFounders()
 {
     Host& host = *m_dice.pick(m_members);
-    if (m_members.size() < 3 || !allAre(Release::Current) || host.options.joins
+    if (m_members.size() < 3 || host.options.joins
         || host.options.members.size() < 3)
         return false;
     deleteFile(host);
@@ -274,7 +252,7 @@ bool Operator::replaceMember()
 // A member gets a new address, with a new file or a copy of its own. Another member misses that, and is needed then.
 bool Operator::reuseId()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     if (m_members.size() == 3)
         promoteLearner();
@@ -309,7 +287,7 @@ bool Operator::reuseId()
 // One member is down, and the operator removes another one.
 bool Operator::removeWrongMember()
 {
-    if (m_members.size() != 3 || !allAre(Release::Current))
+    if (m_members.size() != 3)
         return false;
     m_world.run(2s); // A late reply from a storm would show the leader that the member answers.
     Host& down = *m_dice.pick(allBut(awaitLeader()));
@@ -326,8 +304,6 @@ bool Operator::removeWrongMember()
 
 bool Operator::mistypeAdd()
 {
-    if (!allAre(Release::Current))
-        return false;
     Host& joiner = newJoiner();
     m_world.start(joiner);
     const auto mistyped = order(*m_dice.pick(m_members), client::AddMember{joiner.id(), newAddress()});
@@ -354,8 +330,6 @@ bool Operator::mistypeAdd()
 // A transfer times out, because its datagram is late, or because a newcomer takes long to catch up.
 bool Operator::delayOrder()
 {
-    if (!allAre(Release::Current))
-        return false;
     Host& leader = awaitLeader();
     const Term term = leader.status().term;
     Host& asker = *m_dice.pick(allBut(leader));
@@ -390,7 +364,7 @@ bool Operator::delayOrder()
 
 bool Operator::restartAmidEntry()
 {
-    if (m_members.size() < 3 || !allAre(Release::Current))
+    if (m_members.size() < 3)
         return false;
     Host& leader = awaitLeader();
     Host& follower = *m_dice.pick(allBut(leader));
@@ -418,7 +392,7 @@ bool Operator::restartAmidEntry()
 // A learner takes requests too. Afterwards, the leader hands over to a voter of its own choice.
 bool Operator::promoteLearner()
 {
-    if (!allAre(Release::Current) || m_members.size() >= 5)
+    if (m_members.size() >= 5)
         return false;
     Host& learner = newJoiner();
     m_world.start(learner);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/newcluster.h"
 #include "tests/raftcore/node/simulation/clients.h"
 #include "tests/raftcore/node/simulation/process.h"
 
@@ -31,8 +32,13 @@ inline QString valuesIn(const Answer& answer)
 
 // Three nodes, of which the first leads.
 struct ThreeLogs : World {
-    explicit ThreeLogs(const std::function<void(NodeOptions&)>& adjust = [](NodeOptions&) { }) : World(1)
+    using Adjust = std::function<void(NodeOptions&)>;
+    enum class Founded : std::uint8_t { Today, Before /* 0.10.0 */ };
+
+    explicit ThreeLogs(const Adjust& adjust = [](NodeOptions&) { }) : ThreeLogs(Founded::Today, adjust) { }
+    explicit ThreeLogs(Founded founded, const Adjust& adjust = [](NodeOptions&) { }) : World(1)
     {
+        foundsAsBefore = founded == Founded::Before;
         applied = [](const Host&, Index, const Entry&, std::uint64_t) { };
         Addresses members;
         for (quint16 k = 1; k <= 3; ++k)
@@ -40,7 +46,7 @@ struct ThreeLogs : World {
         for (const auto& [id, address] : members) {
             NodeOptions options{.id = id, .members = members, .keptEntries = 0};
             adjust(options);
-            start(addHost(options, Release::Current, 0));
+            start(addHost(options, 0));
         }
         run(1s);
         lead(0);
@@ -92,19 +98,51 @@ struct ThreeLogs : World {
         start(hosts[at]);
     }
     // Starts a node that waits to join.
-    Host& startJoiner(const std::function<void(NodeOptions&)>& adjust = [](NodeOptions&) { })
+    Host& startJoiner(const Adjust& adjust = [](NodeOptions&) { })
     {
         NodeOptions options = hosts[0].options;
         options.id = NodeId::numbered(hosts.size() + 1);
         options.members[options.id] = {QHostAddress::LocalHost, static_cast<quint16>(7'001 + hosts.size())};
         options.joins = true;
         adjust(options);
-        Host& joiner = addHost(options, Release::Current, 0);
+        Host& joiner = addHost(options, 0);
         start(joiner);
         return joiner;
     }
+    // Starts a new cluster from the file of a member, or returns why that is refused.
+    std::string restore(std::size_t from, const Adjust& adjust = [](NodeOptions&) { })
+    {
+        const NodeId id = NodeId::numbered(hosts.size() + 1);
+        NodeOptions options{.id = id,
+                            .members = {{id, {QHostAddress::LocalHost, static_cast<quint16>(7'001 + hosts.size())}}},
+                            .keptEntries = 0};
+        adjust(options);
+        const File& file = *hosts[from].file;
+        const auto made = makeNewCluster(file.restored.snapshot, file.restored.log, file.notes, options, dice.next(),
+                                         1'000s + now());
+        if (!made)
+            return made.error().message;
+        indexShift = made->indexShift;
+        Host& restored = addHost(options, static_cast<int>(hosts.size()));
+        restored.file = {made->restored, "d1", made->notes};
+        start(restored);
+        run(1s);
+        return "ok";
+    }
+    std::string get(std::size_t at, const std::string& key)
+    {
+        const Answer answer = await(hosts[at], ReadRequest{"get " + key});
+        return outcomeOf(answer) == "ok" ? std::get<RequestAccepted>(answer).result : outcomeOf(answer);
+    }
     const std::string& snapshot(std::size_t at) const { return hosts[at].file->restored.snapshot->data; }
+
+    std::uint64_t indexShift = 0; // of the last restore
 };
+
+inline void giveStore(NodeOptions& options)
+{
+    options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
+}
 
 inline bool hasLogged(const Host& host, std::string_view part)
 {

@@ -9,46 +9,6 @@
 
 namespace raft::simulation {
 
-namespace {
-
-// What is left of a datagram that a node of `release` writes or reads; empty if nothing is.
-std::string asIn(Release release, const std::string& datagram, const NodeOptions& sender)
-{
-    if (release >= Release::WithoutHistories && datagram.find(R"("type":"disks")") == std::string::npos)
-        return datagram;
-    wire::CodecOptions options = codecOptionsOf(sender);
-    options.self.reset();
-    wire::Codec codec(options);
-    wire::DecodedAny decoded = codec.decodeAny(datagram);
-    std::string bytes;
-    const auto encode = [&](auto& whole) {
-        if (release < Release::WithoutHistories)
-            whole.envelope.identity.clear();
-        if (release == Release::WithoutDisks)
-            whole.envelope.diskState = wire::DiskState::Unstated;
-        return codec.encodeAny(whole.envelope, whole.body, bytes) ? bytes : "";
-    };
-    if (auto* whole = std::get_if<wire::Datagram>(&decoded))
-        return encode(*whole);
-    auto& link = std::get<wire::LinkDatagram>(decoded);
-    if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
-        disks->keepsEntries = disks->takesReminders = false;
-        disks->machine.reset();
-        disks->provesAfter.reset();
-        disks->past.clear();
-        if (release < Release::WithoutProofs) {
-            disks->history.reset();
-            disks->verdict.reset();
-            disks->declines = false;
-        }
-        if (release < Release::WithoutHistories)
-            *disks = {disks->records};
-    }
-    return release == Release::WithoutDisks ? "" : encode(link);
-}
-
-} // namespace
-
 std::string withNewestTerms(std::string notes, std::size_t count)
 {
     constexpr std::string_view lead = "\nhistory ";
@@ -110,9 +70,9 @@ bool World::runUntil(const std::function<bool()>& isDone, Duration limit)
 
 // ---------------------------------------------------------------- processes
 
-Host& World::addHost(NodeOptions options, Release release, int cluster)
+Host& World::addHost(NodeOptions options, int cluster)
 {
-    return hosts.emplace_back(Host{std::move(options), release, {}, cluster});
+    return hosts.emplace_back(Host{std::move(options), {}, cluster});
 }
 
 void World::start(Host& host)
@@ -194,10 +154,8 @@ void World::send(const Host& from, std::string datagram, const UdpAddress& to)
     const auto happens = [this](std::size_t oneIn) { return oneIn != 0 && dice.oneIn(oneIn); };
     if (receiver == hosts.end() || receiver->side != from.side || happens(weather.lossOneIn))
         return;
-    if (from.release != Release::Current || receiver->release != Release::Current)
-        datagram = asIn(std::min(from.release, receiver->release), datagram, from.options);
     const Duration held = hold ? hold(from, *receiver, datagram) : 0ms;
-    for (int copies = happens(weather.duplicateOneIn) ? 2 : 1; copies > 0 && !datagram.empty(); --copies) {
+    for (int copies = happens(weather.duplicateOneIn) ? 2 : 1; copies > 0; --copies) {
         const Duration delay = held + dice.between(50us, happens(weather.lateOneIn) ? 2s : weather.maxDelay);
         at(m_now + delay, [this, listens, datagram, source = from.address()] {
             if (const auto host = std::ranges::find_if(hosts, listens); host != hosts.end())

@@ -30,15 +30,6 @@ private:
     std::uint64_t m_seed, m_draws = 0;
 };
 
-// An earlier release is today's node without what that release lacked, on the wire and in its file.
-enum class Release : std::uint8_t {
-    WithoutDisks /* 0.2.0 */,
-    WithoutIdentities /* 0.3.0 */,
-    WithoutHistories /* 0.4.0 */,
-    WithoutProofs /* 0.5.0 */,
-    Current
-};
-
 struct File {
     Restored restored;
     std::string diskId, notes;
@@ -52,7 +43,6 @@ class Process;
 // A machine on which the operator runs a node.
 struct Host {
     NodeOptions options;
-    Release release = Release::Current;
     std::optional<File> file{};
     int cluster = 0; // to which the operator thinks that it belongs
     std::shared_ptr<Process> process{};
@@ -90,7 +80,7 @@ public:
     void run(Duration duration);
     bool runUntil(const std::function<bool()>& isDone, Duration limit); // false if the limit came first
 
-    Host& addHost(NodeOptions options, Release release, int cluster);
+    Host& addHost(NodeOptions options, int cluster);
     void start(Host& host); // sets `failure` if the node refuses
     void kill(Host& host);
     void shutDown(Host& host);
@@ -106,6 +96,7 @@ public:
     Weather weather;
     bool allowsTrims = true;
     bool hasOwnMachine = false; // The nodes take their key-value store for a state machine of the user.
+    bool foundsAsBefore = false; // 0.10.0, so that a cluster without a state machine is a store
     std::deque<Host> hosts;
     // Sees each datagram, and returns how much longer it takes.
     std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;
