@@ -90,6 +90,11 @@ void MachineChoice::review(Time now)
     }
 }
 
+bool MachineChoice::allowsSnapshots() const
+{
+    return own().isFixed || !matters();
+}
+
 bool MachineChoice::canRead(const Snapshot& snapshot) const
 {
     AddressBook machine(m_options.stateMachine);

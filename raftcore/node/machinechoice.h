@@ -25,7 +25,7 @@ public:
                   OperatorLog& log);
 
     void review(Time now); // after each input; it may fix the choice, or stop the node
-    [[nodiscard]] bool allowsSnapshots() const { return own().isFixed || !matters(); }
+    [[nodiscard]] bool allowsSnapshots() const;
     [[nodiscard]] bool acceptsSnapshot(Time now, const NodeId& sender, const SnapshotPtr& snapshot);
 
     [[nodiscard]] bool hasMajority() const; // Most voters are known to have this node's choice.

@@ -168,6 +168,8 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
             disks.past.erase(disks.past.begin(), disks.past.end() - std::ssize(disks.past) / 2);
         else if (perDatagram == 1 && !starts.empty())
             starts.erase(starts.begin());
+        else if (perDatagram == 1 && !disks.founders.empty())
+            disks.founders.clear();
         else
             perDatagram /= 2; // The names are long, and the datagrams small.
     }

@@ -232,9 +232,8 @@ MUTANTS = [
     ("a restored founder stops for its old cluster", N + "roster.cpp", "return !wasRestored() && ", "return "),
     ("a restored cluster uses old indexes again", N + "newcluster.cpp", "std::max(sinceEpoch, ", "std::min(sinceEpoch, "),
     ("only single steps count as slow", N + "health.cpp", "if (wait <= m_slow)", "if (step <= m_slow)"),
-    ("a left-out member of 0.4.0 is accepted", N + "peershistories.cpp", "epoch() > 0 && link.knewFormerDisk", "false"),
     ("a member that was left out runs on", N + "peersreceiving.cpp",
-     "else if (link.kinship == Roster::Kinship::OtherHistory && link.history)", "else if (false)"),
+     "else if (link.kinship == Roster::Kinship::OtherHistory)", "else if (false)"),
     ("a recovery is forced although a running member has a newer log", N + "embeddednode.cpp",
      "newer = m_peers->newerMember(m_now);", "newer;"),
     ("an epoch without a commit is never given up", N + "peershistories.cpp", "            found = member;", "            (void)0;"),
@@ -256,10 +255,10 @@ MUTANTS = [
     ("the only copy is told to move its files away", N + "operatorlog.cpp",
      "    return sentences.join(u' ').toStdString();", "    return (sentences.front() + sentences.back()).toStdString();"),
     ("a member compacts notes before the choice of a machine is fixed", N + "machinechoice.cpp",
-     "    if (own().isFixed || !matters())\n", "    if (true)\n"),
-    ("a file takes any state machine", N + "machinechoice.cpp", "Roster::hasOwnMachineIn(notes) == !isOwn ||", "notes == \"?\" ||"),
-    ("the first member fixes the choice of a machine", N + "machinechoice.cpp", "(matters() && hasMajority())", "matters()"),
-    ("a snapshot without the kept entries is accepted", N + "machinechoice.cpp", "    if (costsEntries) {", "    if (costsEntries && false) {"),
+     "own().isFixed || !matters();", "true;"),
+    ("a file takes any state machine", N + "machinechoice.cpp", "roster.hasOwnMachine() == !isOwn;", "false;"),
+    ("the first member fixes the choice of a machine", N + "machinechoice.cpp", "matters() && hasMajority() &&", "matters() &&"),
+    ("a snapshot without the kept entries is accepted", N + "machinechoice.cpp", "if (mustBeWhole &&", "if (mustBeWhole && false &&"),
     ("the window ignores a growing queue", N + "sendwindow.cpp", "    if (isFull) {", "    if (isFull && false) {"),
     ("the window ignores losses", N + "sendwindow.cpp", "    const bool isQueueFull =", "    if (round > 0)\n        return;\n    const bool isQueueFull ="),
 ]
@@ -311,7 +310,7 @@ def judges(path):
         yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
         if stem == "resending":  # An embedded node always has no-ops, so only the Lab needs a guard.
             yield "the monitor", "test_tools", class_in("raftcore/scenario/soak/answers_test.cpp") + ["theContractHoldsUnderChaos"], 300
-        # Some bugs need a rare release together with a rare slip.
+        # Some bugs need a rare file together with a rare slip.
         yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900
         return
     if path.startswith(C):

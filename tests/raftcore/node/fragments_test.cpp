@@ -225,13 +225,16 @@ private Q_SLOTS:
                                    random,
                                    true,
                                    true,
-                                   {wire::Disks::maxFounders, a},
+                                   {}, // A node leaves the founders out if they do not fit.
                                    mark,
                                    wire::Sighting{disk, mark, {wire::Sighting::maxFormerDisks, disk}},
                                    wire::History{{999, random, last}, last, last},
                                    wire::Verdict{last, false},
                                    true,
-                                   last.term};
+                                   last.term,
+                                   {},
+                                   false,
+                                   wire::Machine{false, true}};
         const std::string data(wire::fragmentBudget(codec.options()), '\xff');
         for (const wire::LinkMessage& message :
              {wire::LinkMessage(greeting), {wire::Fragment{random, count, count, true, data, count}}}) {

@@ -4,6 +4,7 @@
 
 #include "tests/raftcore/node/simulation/operator.h"
 
+#include <regex>
 #include <sstream>
 
 namespace raft::simulation {
@@ -25,6 +26,14 @@ void untag(Log& log, Release newest)
     log = std::move(old);
 }
 
+// A member of 0.2.0 did not say whether its disk was its first.
+void noteAsUnstated(File& file, const Host& member)
+{
+    const std::string id = member.id().toString();
+    const std::regex record("(disks.* )" + id + " [0-9a-f]+ (first|replaced)"); // as in "disks S1 d41f first"
+    file.notes = std::regex_replace(file.notes, record, "$1" + id + ' ' + member.file->diskId + " unstated");
+}
+
 } // namespace
 
 // The line "log" stays, because today's node may have trimmed or skipped entries before.
@@ -44,11 +53,13 @@ void makeOld(File& file, Release release)
     }
 }
 
-// All members stop, and start again on the files of one release, or of two that ran side by side.
+// All members stop while they are caught up, as docs/reference/upgrading.md says. They start again on the files of one
+// release, or of two that ran side by side.
 bool Operator::upgrade()
 {
     const std::string keepsake = writeKeepsake();
     storm(1s);
+    requireHealth();
     for (Host* host : m_members)
         m_world.kill(*host);
     m_world.run(2s); // for late packets
@@ -59,12 +70,20 @@ bool Operator::upgrade()
         makeOld(*host->file, release);
         untag(host->file->restored.log, static_cast<Release>(newest));
     }
+    for (const Host* host : m_members) {
+        for (Host* other : host->file->notes.empty() ? m_members : Hosts())
+            noteAsUnstated(*other->file, *host);
+    }
+    skipMessages();
     beginStorm();
     for (Host* host : m_members) {
         m_world.start(*host);
         m_world.run(m_dice.between(0ms, 600ms));
     }
     endStorm();
+    // A file of 0.4.0 lacks the tag of a compacted term, so it cannot vouch for a member of 0.5.0 that starts late.
+    if (static_cast<Release>(newest) == Release::WithoutProofs && oldest != newest)
+        mend({});
     requireKeepsake(keepsake);
     return true;
 }
