@@ -19,8 +19,10 @@ Administrator::Administrator(Replica& replica, ReplicaHost& host, Peers& peers, 
 void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& order)
 {
     if (!isValid(order))
-        return m_answered(serial,
-                          RequestRejected{why::BadMembers{"the address or the id is not valid; an id has 1 to 15 characters, without spaces"}});
+        return m_answered(
+            serial,
+            RequestRejected{why::BadMembers{
+                "the address or the id is not valid; an id has 1 to 15 characters, without spaces"}});
     // The leader would act on the order, but this node would never hear of the outcome.
     const Raft& raft = m_replica.raft();
     if (isSettled() && !raft.hasForgotten() && !raft.configuration().voters.empty()

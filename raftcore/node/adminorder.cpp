@@ -49,12 +49,14 @@ std::optional<AdminOrder> adminOrderOf(const std::string& text)
 
 bool isValid(const AdminOrder& order)
 {
-    const bool hasValidId = std::visit(
-        Overloaded{[](const client::AddMember& add) { return add.id.isValid(); },
-                   [](const client::RemoveMember& remove) { return remove.id.isValid(); },
-                   [](const client::TransferLeader& transfer) { return transfer.to.isEmpty() || transfer.to.isValid(); },
-                   [](const auto&) { return true; }},
-        order);
+    const bool hasValidId =
+        std::visit(Overloaded{[](const client::AddMember& add) { return add.id.isValid(); },
+                              [](const client::RemoveMember& remove) { return remove.id.isValid(); },
+                              [](const client::TransferLeader& transfer) {
+                                  return transfer.to.isEmpty() || transfer.to.isValid();
+                              },
+                              [](const auto&) { return true; }},
+                   order);
     return hasValidId && adminOrderOf(adminText(order));
 }
 

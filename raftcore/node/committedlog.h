@@ -27,8 +27,8 @@ public:
     enum class Mode : std::uint8_t {
         Lab,        // Compaction is as in §7, which the window teaches, and nothing is kept.
         OwnMachine, // The user's state machine stands for every entry.
-        Store,      // All values are kept, and executed by the key-value store; see Roster::isPlainByDefault().
-        Plain,      // All values are kept, and none is executed.
+        Store, // All values are kept, and executed by the key-value store; see Roster::isPlainByDefault().
+        Plain, // All values are kept, and none is executed.
     };
     enum class Condition : std::uint8_t { Holds, Fails, Compacted /* It cannot be checked any more. */ };
     struct Limit { // of one read, which gets at least one entry

@@ -176,12 +176,11 @@ SnapshotPtr CommittedLog::rescue(const CommittedLog& former, const Log& formerLo
     std::vector<Item> lacking;
     // The archive of a store may have gaps anywhere.
     const Index lacksUpTo = m_stored.isPlain ? m_stored.completeFrom.previous() : archiveEnd();
-    former.forEachKept(formerLog, m_trim.upTo.next(), std::min(committed, lacksUpTo),
-                       [&](const Item& item) {
-                           if (!m_archive.contains(item.index))
-                               lacking.push_back(item);
-                           return true;
-                       });
+    former.forEachKept(formerLog, m_trim.upTo.next(), std::min(committed, lacksUpTo), [&](const Item& item) {
+        if (!m_archive.contains(item.index))
+            lacking.push_back(item);
+        return true;
+    });
     Head head{m_mode == Mode::Plain, m_stored.completeFrom, m_trim};
     const auto hasValue = [](const Item& item) { return item.value.has_value(); };
     if (head.isPlain == m_stored.isPlain && head.trim.upTo == m_stored.trim.upTo

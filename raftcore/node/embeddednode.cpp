@@ -279,8 +279,9 @@ void EmbeddedNode::tendLog()
         m_log.entriesLacking(m_replica->raft().leader().value_or(NodeId()), lost->first, lost->last);
     // Until a node has applied the older entries, one of them may still make it a plain log.
     const Raft& raft = m_replica->raft();
-    const bool isStore = log.mode() == CommittedLog::Mode::Store && !m_options.plainLog && !raft.hasForgotten()
-        && !m_replica->appliedIndex().isZero() && raft.log().termAt(m_replica->appliedIndex()) == raft.currentTerm();
+    const bool isStore = log.mode() == CommittedLog::Mode::Store && !m_options.plainLog
+        && !raft.hasForgotten() && !m_replica->appliedIndex().isZero()
+        && raft.log().termAt(m_replica->appliedIndex()) == raft.currentTerm();
     if (isStore && (!std::exchange(m_hasReportedStore, true) || log.keptBytes() >= m_options.maxLogBytes / 2))
         m_log.storeKeepsEntries(m_now, log.keptBytes(), m_options.maxLogBytes);
 }

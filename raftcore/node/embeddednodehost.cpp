@@ -122,7 +122,8 @@ void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const
     const auto* rejected = std::get_if<RequestRejected>(&answer);
     const auto* unknown = rejected != nullptr ? std::get_if<why::SessionUnknown>(&rejected->reason) : nullptr;
     if (unknown != nullptr && unknown->session <= m_peers->roster().restoredAt())
-        return m_io.answer(serial, RequestRejected{why::SessionUnknown{unknown->session, true}, rejected->kind});
+        return m_io.answer(serial,
+                           RequestRejected{why::SessionUnknown{unknown->session, true}, rejected->kind});
     m_io.answer(serial, answer);
 }
 

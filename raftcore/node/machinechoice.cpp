@@ -36,8 +36,9 @@ MachineChoice::MachineChoice(const NodeOptions& options, const Replica& replica,
 bool MachineChoice::matters() const
 {
     const CommittedLog& log = m_replica.committed();
-    return m_peers.roster().isPlainByDefault() || m_peers.roster().hasOwnMachine().has_value() || m_hasMetOther
-        || log.keptBytes() > 0 || log.seen().otherValues || (own().isOwn && log.seen().plainLogOrder);
+    return m_peers.roster().isPlainByDefault() || m_peers.roster().hasOwnMachine().has_value()
+        || m_hasMetOther || log.keptBytes() > 0 || log.seen().otherValues
+        || (own().isOwn && log.seen().plainLogOrder);
 }
 
 bool MachineChoice::isMajority(const std::function<bool(wire::Machine)>& matches) const
@@ -57,8 +58,7 @@ bool MachineChoice::hasMajority() const
 
 std::optional<NodeId> MachineChoice::oddMember(Time now) const
 {
-    return m_peers.findRunning(now,
-                               [this](wire::Machine machine) { return machine.isOwn != own().isOwn; });
+    return m_peers.findRunning(now, [this](wire::Machine machine) { return machine.isOwn != own().isOwn; });
 }
 
 void MachineChoice::review(Time now)

@@ -53,7 +53,8 @@ Error takesNoMachine()
 Roster rosterOf(const std::string& notes, const Log& log)
 {
     Roster roster = Roster::inNotes(notes);
-    for (Index index = log.firstIndex(); roster.identity().empty() && log.contains(index); index = index.next())
+    for (Index index = log.firstIndex(); roster.identity().empty() && log.contains(index);
+         index = index.next())
         roster.applied(*log.at(index));
     return roster;
 }

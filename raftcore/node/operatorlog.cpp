@@ -56,7 +56,9 @@ void OperatorLog::rejected(Time now, const UdpAddress& from, const wire::Rejecti
         tr("Rejected a datagram from %1 (%2: %3).")
             .arg(from.toString(), QString::fromStdString(cause), QString::fromStdString(rejection.detail));
     if (rejection.cause == wire::Cause::BadMac)
-        line += u' ' + tr("Give all members the same key. Members without one must all run under one user, and none of them "
+        line += u' '
+            + tr("Give all members the same key. Members without one must all run under one user, and none "
+                 "of them "
                  "a release before 0.10.0.");
     else if (rejection.cause == wire::Cause::WrongReceiver)
         line += u' ' + tr("The sender has this node's address for another member.");
@@ -199,7 +201,8 @@ void OperatorLog::snapshotLacksEntries(Time now, const NodeId& sender)
     if (isDue(now, "snapshot " + sender.toString()))
         write(
             tr("This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind "
-               "until another member leads. If only %1 has run with the option stateMachine, start it without "
+               "until another member leads. If only %1 has run with the option stateMachine, start it "
+               "without "
                "that option, with a new file and lostFile.")
                 .arg(nameOf(sender)));
 }
@@ -250,7 +253,8 @@ void OperatorLog::soleVoterRecovers(Time now)
 {
     if (isDue(now, "sole voter"))
         write(tr("This node cannot recover, because its file names no other voter. If members were added "
-                 "later, start them. Otherwise stop this node, and restore a new cluster from its file, with lostFile."));
+                 "later, start them. Otherwise stop this node, and restore a new cluster from its file, with "
+                 "lostFile."));
 }
 
 void OperatorLog::lostFileIgnored()

@@ -310,8 +310,7 @@ void Peers::adviseWithoutLeader(Time now)
 
 bool Peers::isRunning(const NodeId& member, Time now) const
 {
-    return isPresent(member, now)
-        || (wasHeardSince(member, now - maxSilence) && m_links.at(member).history);
+    return isPresent(member, now) || (wasHeardSince(member, now - maxSilence) && m_links.at(member).history);
 }
 
 bool Peers::isPresent(const NodeId& member, Time now) const

@@ -167,7 +167,7 @@ private:
     void enterEpoch(Time now, const wire::Epoch& epoch);
     void reviewHistories(Time now);
     std::map<NodeId, wire::History> runningLogs(Time now) const; // with this node's
-    std::optional<NodeId> newestMember(Time now) const; // none if each running log has a newer one
+    std::optional<NodeId> newestMember(Time now) const;          // none if each running log has a newer one
     std::optional<NodeId> superseder(const wire::Epoch& epoch, Time now) const;
     static bool isOutlined(const Link& link, const Message& message);
 

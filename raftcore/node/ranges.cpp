@@ -38,8 +38,9 @@ constexpr std::uint64_t maxRangeIndexes = 500'000, maxRangeBytes = 256U << 20U;
 
 Why readInPages()
 {
-    return why::BadRequest{"a response holds at most 500,000 indexes and 256 MiB; read the log in pages, with "
-                           "IndexRange::toEnd(from, count, bytes)"};
+    return why::BadRequest{
+        "a response holds at most 500,000 indexes and 256 MiB; read the log in pages, with "
+        "IndexRange::toEnd(from, count, bytes)"};
 }
 
 // The log ends at `end`, before the range does. False if the range must be refused.
@@ -121,7 +122,8 @@ RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
     // As much as a leader has on its way to one follower.
     constexpr std::size_t bytesInFragments = 256U << 10U;
     const Log& log = m_raft.log();
-    const std::size_t maxBytes = m_raft.options().maxBulkBytes > 0 ? bytesInFragments : m_options.maxResultBytes;
+    const std::size_t maxBytes =
+        m_raft.options().maxBulkBytes > 0 ? bytesInFragments : m_options.maxResultBytes;
     if (!m_options.refusesUnconfirmed)
         return m_committed.read(log, range.from, range.to,
                                 {.entries = wire::mostEntries, .encodedBytes = maxBytes, .endsAtGap = true});

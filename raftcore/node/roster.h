@@ -34,7 +34,7 @@ public:
     static std::string firstNotes(const std::vector<NodeId>& founders, const std::string& identity = {},
                                   std::optional<bool> hasOwnMachine = {});
     static std::string notesForBackup(const std::string& notes); // without forcedAtStart()
-    static Roster inNotes(const std::string& notes); // only to look at them
+    static Roster inNotes(const std::string& notes);             // only to look at them
     // Fails if `founders` are not those of the file.
     static Result<Roster> open(const std::string& notes, const Restored& restored,
                                const std::vector<NodeId>& founders, const NodeId& self,
@@ -68,7 +68,8 @@ public:
     bool isPlainByDefault() const;
     static std::string restoredIdentity(std::uint64_t random, Index restoredAt);
     bool wasRestored() const;
-    Index restoredAt() const; // No session of this cluster began at or before this index. 0 if that is not known.
+    Index restoredAt()
+        const; // No session of this cluster began at or before this index. 0 if that is not known.
     // The data of a no-op entry that proposes the identity. A log that holds data already belongs to no new cluster.
     static std::string proposal(std::string_view identity, const Log& log);
     void applied(const Entry& noOp);
@@ -90,7 +91,10 @@ public:
 
     const std::string& logNote() const { return m_logNote; } // see CommittedLog::note()
     void setLogNote(const std::string& note);
-    std::optional<bool> hasOwnMachine() const { return m_hasOwnMachine; } // once that is fixed; see MachineChoice
+    std::optional<bool> hasOwnMachine() const
+    {
+        return m_hasOwnMachine;
+    } // once that is fixed; see MachineChoice
     void fixMachine(bool isOwn);
 
     std::string notes() const;
@@ -117,7 +121,7 @@ private:
     bool m_hasChanged = true;
 };
 
-bool holdsData(const Log& log); // anything but no-op entries
+bool holdsData(const Log& log);             // anything but no-op entries
 std::string randomId(std::uint64_t random); // of a disk or a cluster: 16 hexadecimal digits
 
 } // namespace raft

@@ -115,7 +115,7 @@ struct Disks {
     bool declines = false; // the sender would be a poor leader now
     // The sender knows where each later term of its log begins.
     std::optional<Term> provesAfter{};
-    std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
+    std::vector<TermStart> past{};   // committed starts that the receiver lacks, oldest first
     bool isOfEarlierRelease = false; // than 0.9.0
     std::optional<Machine> machine{};
     friend bool operator==(const Disks&, const Disks&) = default;

@@ -221,8 +221,9 @@ raft::Result<raft::Ok> readMembers(const QStringList& members, bool hasIpv6,
     for (const QString& member : members) {
         const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
         if (!id || !member.contains('=') || member.contains('/')) // The id also names a file.
-            return raft::Error{"expected a member such as S1=127.0.0.1:7001, with an id of at most 15 characters, but found "
-                               + member.toStdString()};
+            return raft::Error{
+                "expected a member such as S1=127.0.0.1:7001, with an id of at most 15 characters, but found "
+                + member.toStdString()};
         const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
                                                        hasIpv6 ? QAbstractSocket::IPv6Protocol
                                                                : QAbstractSocket::IPv4Protocol);

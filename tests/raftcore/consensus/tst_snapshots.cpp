@@ -104,6 +104,18 @@ private Q_SLOTS:
         QCOMPARE(lacking(0, 0), 15U); // only a question
     }
 
+    void oneOfAnySizeIsTakenButAChunkFarAheadIsNot()
+    {
+        Machine machine(3);
+        InstallSnapshot chunk = chunkOf(*snapshotBehind({1, 1, 2}), 2, 0, 5);
+        chunk.total = std::uint64_t{1} << 50U;
+        for (const std::uint64_t offset : {std::uint64_t{0}, chunk.total / 2}) {
+            chunk.offset = offset;
+            machine.receive(2, chunk);
+            QCOMPARE(machine.sent<SnapshotReceived>().at(0).second.offset, 5U);
+        }
+    }
+
     void aDamagedOneIsAskedForAgainFromTheBeginning()
     {
         const SnapshotPtr snapshot = snapshotBehind({1, 1, 2});

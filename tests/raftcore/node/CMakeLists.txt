@@ -39,3 +39,6 @@ test_needs(logprocesses_test log_process)
 add_test(NAME largelog_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/largelog_test.py $<TARGET_FILE:log_process>)
 set_tests_properties(largelog_test PROPERTIES LABELS "long;simulation" RUN_SERIAL ON TIMEOUT 1800)
 test_needs(largelog_test log_process)
+# Nodes without a key make one in the user's data folder.
+get_directory_property(node_tests TESTS)
+set_property(TEST ${node_tests} APPEND PROPERTY ENVIRONMENT XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/data)

@@ -25,7 +25,8 @@ class PrivacyTest : public QObject {
     QStringList filesOpenToOthers() const
     {
         QStringList open;
-        for (QDirIterator it(m_place->path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories); it.hasNext();) {
+        for (QDirIterator it(m_place->path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+             it.hasNext();) {
             const auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
             if (it.nextFileInfo().permissions().testAnyFlags(others))
                 open += it.fileName();
@@ -51,7 +52,8 @@ private Q_SLOTS:
         std::string datagram;
         wire::CodecOptions withoutKey;
         withoutKey.cluster = "raft";
-        const wire::Envelope envelope{s3, s1, {}, "raft", "d1", Incarnation(1), 0, wire::DiskState::First, "none"};
+        const wire::Envelope envelope{s3,    s1, {}, "raft", "d1", Incarnation(1), 0, wire::DiskState::First,
+                                      "none"};
         QVERIFY(wire::Codec(withoutKey).encodeAny(envelope, wire::Disks(), datagram));
         port.send(datagram, cluster.addresses[s1]);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("(bad-mac"), patienceMs);
@@ -94,7 +96,8 @@ private Q_SLOTS:
             QCOMPARE(filesOpenToOthers(), QStringList());
         }
         for (const char* name : {"S1.db", "S1.witness", "recordings/S1-1.raftlog", "backup"})
-            QVERIFY(QFile::setPermissions(pathOf(name), QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+            QVERIFY(
+                QFile::setPermissions(pathOf(name), QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
         NodeOptions restored = m_options;
         restored.file = pathOf("restored.db");
         QVERIFY(RaftNode::restore(pathOf("backup"), restored));

@@ -318,7 +318,8 @@ private Q_SLOTS:
         old.nodes.clear();
         for (const NodeId& id : {s1, s3}) {
             Alone target;
-            QCOMPARE(target.restore(old.optionsOf(id).file).contains("S3 was removed from its cluster"), id == s3);
+            QCOMPARE(target.restore(old.optionsOf(id).file).contains("S3 was removed from its cluster"),
+                     id == s3);
             QCOMPARE(target.files().empty(), id == s3);
             target.options.lostFile = true;
             QVERIFY(id == s1 || target.restore(old.optionsOf(id).file) == "ok");

@@ -57,7 +57,8 @@ private Q_SLOTS:
         bool hasMachine = false;
         Members cluster(onStoredFiles(hasMachine));
         IS(cluster.result(s1, Append{{"cas size 10 11"}}), "ok");
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S2: This cluster was founded as a key-value store"), patienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S2: This cluster was founded as a key-value store"),
+                                 patienceMs);
         for (auto& [id, node] : cluster.nodes)
             node.channel().takeSnapshot();
         cluster.deleteFilesOf(s3);

@@ -16,10 +16,7 @@ struct NarrowLink : ThreeLogs {
     Duration longestWait{};
     std::int64_t sentBytes = 0, droppedBytes = 0;
 
-    NarrowLink()
-        : ThreeLogs([](NodeOptions& options) {
-            options.datagramSize = 1'200;
-        })
+    NarrowLink() : ThreeLogs([](NodeOptions& options) { options.datagramSize = 1'200; })
     {
         weather.maxDelay = 50us;
     }

@@ -108,8 +108,7 @@ bool Operator::loseFile()
     beginStorm();
     m_world.run(m_dice.between(0ms, 1s));
     deleteFile(host);
-    host.options.lostFile =
-        host.options.members.size() == 1 || m_dice.oneIn(2);
+    host.options.lostFile = host.options.members.size() == 1 || m_dice.oneIn(2);
     if (m_dice.oneIn(4))
         host.options.joins = true; // which is not meant for a member, but must do no harm
     note(host.id().toString() + " loses its file, and starts " + (host.options.lostFile ? "with" : "without")

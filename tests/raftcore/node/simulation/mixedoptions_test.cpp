@@ -237,7 +237,8 @@ private Q_SLOTS:
             if ((options.id == NodeId("S3")) == isOwn)
                 giveNotebook(options);
         });
-        QVERIFY(hasStoppedFor(logs.hosts[2], "stateMachine") && !logs.hosts[0].failure && !logs.hosts[1].failure);
+        QVERIFY(hasStoppedFor(logs.hosts[2], "stateMachine") && !logs.hosts[0].failure
+                && !logs.hosts[1].failure);
         logs.hosts[2].options.stateMachine = logs.hosts[0].options.stateMachine;
         logs.restart(2);
         logs.append({"get milk"}, 2);

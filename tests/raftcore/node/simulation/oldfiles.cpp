@@ -65,8 +65,10 @@ bool Operator::upgrade()
     m_world.run(2s); // for late packets
     const std::size_t newest = m_dice.below(4), oldest = m_dice.oneIn(2) || newest == 0 ? newest : newest - 1;
     for (Host* host : m_members) {
-        const auto release = static_cast<Release>(host == m_members.front() || m_dice.oneIn(2) ? newest : oldest);
-        note(host->id().toString() + " has a file of 0." + std::to_string(2 + static_cast<int>(release)) + ".0.");
+        const auto release =
+            static_cast<Release>(host == m_members.front() || m_dice.oneIn(2) ? newest : oldest);
+        note(host->id().toString() + " has a file of 0." + std::to_string(2 + static_cast<int>(release))
+             + ".0.");
         makeOld(*host->file, release);
         untag(host->file->restored.log, static_cast<Release>(newest));
     }

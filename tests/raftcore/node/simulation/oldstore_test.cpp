@@ -96,7 +96,8 @@ private Q_SLOTS:
             logs.lead(0);
             logs.append({"set y " + std::to_string(at)});
             logs.compact();
-            QVERIFY(std::ranges::none_of(logs.hosts, [](const Host& host) { return host.failure.has_value(); }));
+            QVERIFY(
+                std::ranges::none_of(logs.hosts, [](const Host& host) { return host.failure.has_value(); }));
             if (at < 2)
                 QVERIFY(logs.read(2).startsWith("set x 1,ste x 2,set y 0"));
         }
@@ -107,7 +108,8 @@ private Q_SLOTS:
         }
         logs.hosts[0].options.stateMachine = nullptr;
         logs.restart(0);
-        QVERIFY(logs.hosts[0].failure.value_or("").find("lacks the option stateMachine") != std::string::npos);
+        QVERIFY(logs.hosts[0].failure.value_or("").find("lacks the option stateMachine")
+                != std::string::npos);
     }
 
     void oneMemberWithAStateMachineCostsTheOthersNothing()
@@ -210,15 +212,23 @@ private Q_SLOTS:
         logs.kill(old);
         logs.hosts[0].log.clear();
         wire::Codec codec(codecOptionsOf(old.options));
-        const wire::Envelope envelope{old.id(), logs.hosts[0].id(),      {}, "raft", "d1", Incarnation(9), 0,
-                                      wire::DiskState::First, logs.hosts[0].status().identity};
+        const wire::Envelope envelope{old.id(),
+                                      logs.hosts[0].id(),
+                                      {},
+                                      "raft",
+                                      "d1",
+                                      Incarnation(9),
+                                      0,
+                                      wire::DiskState::First,
+                                      logs.hosts[0].status().identity};
         wire::Disks greeting{{{old.id(), "d1", wire::DiskState::First}}};
         greeting.isOfEarlierRelease = true;
         std::string datagram;
         for (int second = 0; second < 20; ++second, logs.run(1s)) {
             QVERIFY(codec.encodeAny(envelope, greeting, datagram));
             logs.send(old, datagram, logs.hosts[0].address());
-            QVERIFY(codec.encodeAny(envelope, Message(RequestVote{Term(99), old.id(), Index(99), Term(98)}), datagram));
+            QVERIFY(codec.encodeAny(envelope, Message(RequestVote{Term(99), old.id(), Index(99), Term(98)}),
+                                    datagram));
             logs.send(old, datagram, logs.hosts[0].address());
         }
         QCOMPARE(countLines(logs.hosts[0], "S3"), 1);

@@ -157,8 +157,7 @@ void Operator::fail(const std::string& text)
     note("FAILED: " + text);
     for (const Host* host : m_members) {
         const NodeStatus status = host->status();
-        note(host->id().toString()
-             + ": " + (status.isRunning ? std::string(toString(status.role)) : "down")
+        note(host->id().toString() + ": " + (status.isRunning ? std::string(toString(status.role)) : "down")
              + (status.isRecovering ? ", recovering" : "") + ", term " + std::to_string(status.term.value())
              + ", log " + std::to_string(status.firstIndex.value()) + " to "
              + std::to_string(status.lastIndex.value()) + ", commit "

@@ -213,8 +213,7 @@ void Process::write(Persist persist)
 
 void Process::writeNotes(const std::string& notes)
 {
-    store([notes](File& file) { file.notes = notes; },
-          [](EmbeddedNode& node) { node.notesStored(); });
+    store([notes](File& file) { file.notes = notes; }, [](EmbeddedNode& node) { node.notesStored(); });
 }
 
 void Process::makeSnapshot(std::function<SnapshotPtr()> make)

@@ -19,7 +19,8 @@ private Q_SLOTS:
             for (int round = 0; round < 20; ++round) {
                 std::string text;
                 for (std::size_t left = logs.dice.below(5); left > 0; --left)
-                    text += logs.dice.pick(std::array{"set ", "get ", "del ", "cas ", "x ", "x", "trim 3", "plain-log"});
+                    text += logs.dice.pick(
+                        std::array{"set ", "get ", "del ", "cas ", "x ", "x", "trim 3", "plain-log"});
                 const Answer answer = logs.await(logs.hosts[at], AppendRequest{{text}, {}, {}});
                 QCOMPARE(std::get<RequestAccepted>(answer).result, "");
                 all << QString::fromStdString(text);
@@ -51,7 +52,9 @@ private Q_SLOTS:
     {
         for (std::uint64_t seed = 1; seed <= 200; ++seed) {
             World world(seed);
-            world.applied = [](const Host&, Index, const Entry&, std::uint64_t) { QFAIL("an entry is executed"); };
+            world.applied = [](const Host&, Index, const Entry&, std::uint64_t) {
+                QFAIL("an entry is executed");
+            };
             const Addresses members{{NodeId("S1"), {QHostAddress::LocalHost, 7'001}},
                                     {NodeId("S2"), {QHostAddress::LocalHost, 7'002}}};
             for (const auto& [id, address] : members)
@@ -215,7 +218,8 @@ private Q_SLOTS:
         };
         QVERIFY(endedByRestore(3, batch.session));
         QVERIFY(endedByRestore(3, logs.openSession())); // The backup does not have it.
-        const Index closed = std::get<RequestAccepted>(logs.await(logs.hosts[3], RegisterRequest{})).lastIndex;
+        const Index closed =
+            std::get<RequestAccepted>(logs.await(logs.hosts[3], RegisterRequest{})).lastIndex;
         QCOMPARE(codeIn(logs.await(logs.hosts[3], CloseRequest{closed})), "ok");
         QVERIFY(!endedByRestore(3, closed) && !endedByRestore(0, Index(999)));
         QCOMPARE(logs.restore(3), "ok");
@@ -249,7 +253,8 @@ private Q_SLOTS:
         }
         const Answer page = logs.await(logs.hosts[0], RangeRequest{Index(1), Index(500'000), true});
         QCOMPARE(std::get<RequestAccepted>(page).entries.size(), 500'000U);
-        QCOMPARE(codeIn(logs.await(logs.hosts[0], RangeRequest{Index(1), Index(UINT64_MAX), true, 1'000})), "ok");
+        QCOMPARE(codeIn(logs.await(logs.hosts[0], RangeRequest{Index(1), Index(UINT64_MAX), true, 1'000})),
+                 "ok");
     }
 
     void aRetryNamesItsTermAfterItsEntriesAreGone_data()

@@ -210,8 +210,7 @@ bool Operator::giveOtherLog()
 bool Operator::giveWrongFounders()
 {
     Host& host = *m_dice.pick(m_members);
-    if (m_members.size() < 3 || host.options.joins
-        || host.options.members.size() < 3)
+    if (m_members.size() < 3 || host.options.joins || host.options.members.size() < 3)
         return false;
     deleteFile(host);
     const NodeOptions right = host.options;

@@ -113,13 +113,14 @@ struct ThreeLogs : World {
     std::string restore(std::size_t from, const Adjust& adjust = [](NodeOptions&) { })
     {
         const NodeId id = NodeId::numbered(hosts.size() + 1);
-        NodeOptions options{.id = id,
-                            .members = {{id, {QHostAddress::LocalHost, static_cast<quint16>(7'001 + hosts.size())}}},
-                            .keptEntries = 0};
+        NodeOptions options{
+            .id = id,
+            .members = {{id, {QHostAddress::LocalHost, static_cast<quint16>(7'001 + hosts.size())}}},
+            .keptEntries = 0};
         adjust(options);
         const File& file = *hosts[from].file;
-        const auto made = makeNewCluster(file.restored.snapshot, file.restored.log, file.notes, options, dice.next(),
-                                         1'000s + now());
+        const auto made = makeNewCluster(file.restored.snapshot, file.restored.log, file.notes, options,
+                                         dice.next(), 1'000s + now());
         if (!made)
             return made.error().message;
         indexShift = made->indexShift;

@@ -95,7 +95,7 @@ public:
     Dice dice;
     Weather weather;
     bool allowsTrims = true;
-    bool hasOwnMachine = false; // The nodes take their key-value store for a state machine of the user.
+    bool hasOwnMachine = false;  // The nodes take their key-value store for a state machine of the user.
     bool foundsAsBefore = false; // 0.10.0, so that a cluster without a state machine is a store
     std::deque<Host> hosts;
     // Sees each datagram, and returns how much longer it takes.
