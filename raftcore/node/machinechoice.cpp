@@ -18,7 +18,8 @@ std::optional<std::string> MachineChoice::conflictWith(const NodeOptions& option
 {
     const bool isOwn = options.stateMachine != nullptr;
     const bool isFixedOtherwise = roster.hasOwnMachine() == !isOwn;
-    if (isOwn ? (isFixedOtherwise && roster.isPlainByDefault()) || isOfPlainLog(snapshot) : isFixedOtherwise)
+    const bool mayReplaceStore = isOwn && !roster.isPlainByDefault();
+    if ((isFixedOtherwise && !mayReplaceStore) || (isOwn && isOfPlainLog(snapshot)))
         return OperatorLog::oddMachine(isOwn, options.plainLog);
     return std::nullopt;
 }

@@ -57,9 +57,8 @@ void OperatorLog::rejected(Time now, const UdpAddress& from, const wire::Rejecti
             .arg(from.toString(), QString::fromStdString(cause), QString::fromStdString(rejection.detail));
     if (rejection.cause == wire::Cause::BadMac)
         line += u' '
-            + tr("Give all members the same key. Members without one must all run under one user, and none "
-                 "of them "
-                 "a release before 0.10.0.");
+            + tr("Give all members the same key. Members without one must all run under one user, and be "
+                 "of release 0.10.0 or later.");
     else if (rejection.cause == wire::Cause::WrongReceiver)
         line += u' ' + tr("The sender has this node's address for another member.");
     write(line);
@@ -202,8 +201,7 @@ void OperatorLog::snapshotLacksEntries(Time now, const NodeId& sender)
         write(
             tr("This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind "
                "until another member leads. If only %1 has run with the option stateMachine, start it "
-               "without "
-               "that option, with a new file and lostFile.")
+               "without that option, with a new file and lostFile.")
                 .arg(nameOf(sender)));
 }
 
@@ -229,8 +227,7 @@ void OperatorLog::plainLogAwaitsMachine(Time now, const NodeId& member)
 {
     if (isDue(now, "plain log machine"))
         write(tr("The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that "
-                 "option "
-                 "there, or start this node without plainLog.")
+                 "option there, or start this node without plainLog.")
                   .arg(nameOf(member)));
 }
 
