@@ -132,7 +132,7 @@ Result<Ok> ClusterCore::readRange(const command::ReadRange& command)
     const Result<ServerNode*> node = nodeFor(command.node, client(command.client));
     if (!node)
         return node.error();
-    const bool isToEnd = command.to.isZero() && !refusesUnconfirmed();
+    const bool isToEnd = command.to.isZero() && !has(OldBehavior::UnconfirmedRefusals);
     const RangeRequest range{command.from, isToEnd ? Index(Index::limit - 1) : command.to, isToEnd};
     ask(*node.value(), command.client, 1, ClientRequest{{}, 0, range});
     return Ok{};

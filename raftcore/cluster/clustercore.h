@@ -59,16 +59,6 @@ public:
     void moveTo(Time time) { m_clock.moveTo(time); }
     bool has(OldBehavior behavior) const { return m_options.replica.raft.has(behavior); }
     void end(OldBehavior behavior); // in all nodes
-    bool repeatsStaleRounds() const { return has(OldBehavior::StaleRounds); }
-    void endStaleRounds() // and the legacy behavior, which is older
-    {
-        end(OldBehavior::BlockingRecovery);
-        end(OldBehavior::StaleRounds);
-    }
-    bool hasLenientPreVotes() const { return has(OldBehavior::LenientPreVotes); }
-    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
-    bool refusesUnconfirmed() const { return m_options.replica.refusesUnconfirmed; }
-    void endUnconfirmedRefusals() { end(OldBehavior::UnconfirmedRefusals); }
     Time now() const { return m_clock.now(); }
     std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 

@@ -73,8 +73,6 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.jitter = options.jitter;
     header.diskLatency = options.diskLatency;
     header.firstElectionAfter = options.firstElectionAfter;
-    header.recoveryFrom = options.legacyRecovery ? 0 : 1;
-    header.revisedFrom = options.legacyBehavior ? 0 : 1;
     header.latePackets = options.latePackets;
     header.electionsByHand = options.electionsByHand;
     header.dataCenters = exactDataCenters(options, header.nodes);
@@ -106,8 +104,6 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
         raft.rules.set(rule, false);
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = !options.noAbstentions;
-    raft.legacyRecovery = options.legacyRecovery;
-    raft.legacyBehavior = options.legacyBehavior;
     raft.maxAppendBytes = wire::appendBudget(codec);
     raft.maxChunkBytes = wire::chunkBudget(codec);
     core.replica.maxResultBytes = wire::resultBudget(codec);

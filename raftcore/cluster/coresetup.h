@@ -22,8 +22,6 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     RuleBook rules;
     trace::StoreLimits trace;
     bool noAbstentions = false;  // as in trace::Header
-    bool legacyRecovery = false; // unsafe; see RaftOptions
-    bool legacyBehavior = false; // see RaftOptions
     bool latePackets = false;    // packets sent by or to a disk that was wiped since are delivered, not dropped
     bool electionsByHand = false; // at the beginning; see command::ElectionsByHand
     trace::DataCenters dataCenters{}; // at the beginning; see setDataCenters()

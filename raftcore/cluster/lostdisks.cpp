@@ -10,7 +10,7 @@ namespace raft::cluster {
 bool ClusterCore::mustRecover(const ServerNode& node) const
 {
     const bool hasRun = !node.incarnation.isZero() || node.wasRefused;
-    return hasRun && (!m_options.replica.raft.legacyRecovery || legacyOthersSuffice(node));
+    return hasRun && (!has(OldBehavior::UnsafeRecovery) || legacyOthersSuffice(node));
 }
 
 // Recordings without `recoveryFrom` let a wiped node vote at once where this guess was false. That can lose

@@ -88,7 +88,7 @@ Result<Ok> ClusterCore::makeMove(const command::Move& move)
         side = nodeIds(); // They send nothing.
     side.push_back(move.node);
     // The runs of release 0.7.0 have a partition for each move, and all their writes set x.
-    const bool isOldRun = refusesUnconfirmed();
+    const bool isOldRun = has(OldBehavior::UnconfirmedRefusals);
     partitionFor(isOldRun ? partitionAround(side, nodeIds()) : std::nullopt);
     if (!isOldRun)
         m_moveReaches = std::move(side);

@@ -154,7 +154,7 @@ bool areFair(const RaftTuning& tuning)
 
 void ClusterCore::end(OldBehavior behavior)
 {
-    m_options.replica.set(behavior, false);
+    m_options.replica.raft.set(behavior, false);
     for (const auto& [id, each] : m_nodes) {
         if (each->replica)
             each->replica->end(behavior);

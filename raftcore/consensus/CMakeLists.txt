@@ -19,7 +19,6 @@ raftarium_library(raftcore_consensus
     log.cpp
     message.cpp
     observation.cpp
-    oldbehaviors.cpp
     packetid.cpp
     persistence.cpp
     proposals.cpp

@@ -230,7 +230,7 @@ void Raft::continueChange(Step& step)
         const PendingChange change = std::move(*leader->change);
         leader->change.reset();
         appendTarget(step, change);
-    } else if (!m_options.legacyBehavior && step.now - newestRound > maxTimeouts * m_options.electionTimeoutMax) {
+    } else if (!m_options.has(OldBehavior::BlockingRecovery) && step.now - newestRound > maxTimeouts * m_options.electionTimeoutMax) {
         // The recovering node may never return, and a change that waits blocks all others.
         const Why why = why::NotCaughtUp{obstacle->peer, obstacle->match, m_log.lastIndex()};
         step.out.emplace_back(MembersChanging{MembersChanging::What::GivenUp, obstacle->peer, 0, {}, why});

@@ -11,11 +11,20 @@
 namespace raft {
 
 enum class OldBehavior : std::uint8_t {
-    UnsafeRecovery,      // RaftOptions::legacyRecovery
-    BlockingRecovery,    // RaftOptions::legacyBehavior
-    StaleRounds,         // RaftOptions::repeatsStaleRounds
-    LenientPreVotes,     // RaftOptions::lenientPreVotes
-    UnconfirmedRefusals, // ReplicaOptions::refusesUnconfirmed and RaftOptions::mixesQuorums
+    // There are no recovery quorums, so a node that has lost its disk may vote too early. This is unsafe.
+    UnsafeRecovery,
+    // A recovering node blocks every membership change, and a leader keeps no entries for a follower that has
+    // installed a snapshot.
+    BlockingRecovery,
+    // The reply to a request of an earlier term repeats that request's round. This is unsafe. If the sender
+    // leads again, it takes the round for one of its new term, and may confirm a stale read.
+    StaleRounds,
+    // Without leader stickiness, a node grants a pre-vote even while it hears a leader.
+    LenientPreVotes,
+    // A leader refuses ranges and conditions from its own view of Raft's log, and one that leads from the
+    // start drops forwarded appends. A leader that needs more copies than a majority, and hears only a
+    // majority, behaves as if the others were recovering their disks.
+    UnconfirmedRefusals,
     // An append outside a session is never resent, and a transfer refuses appends. A retry whose reply is gone is told
     // that its client has acknowledged it.
     ForwardsOnce,

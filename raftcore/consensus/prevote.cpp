@@ -109,7 +109,7 @@ std::optional<Why> Raft::reasonToDenyPreVote(const Step& step, const NodeId& can
 {
     if (areVotersSticky())
         return reasonToStick(step, candidate);
-    return m_options.lenientPreVotes ? std::nullopt : activeLeader(step, candidate);
+    return m_options.has(OldBehavior::LenientPreVotes) ? std::nullopt : activeLeader(step, candidate);
 }
 
 // A leader is active if it is this node, or if this node has heard it within the minimum election timeout. The candidate

@@ -198,7 +198,7 @@ void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& me
 {
     const why::StaleTerm reason{termOf(message), m_currentTerm};
     // The reply bears the current term, and rounds count within a term. Round 0 is never sent, so it confirms nothing.
-    const auto roundOf = [this](const auto& request) { return m_options.repeatsStaleRounds ? request.round : 0; };
+    const auto roundOf = [this](const auto& request) { return m_options.has(OldBehavior::StaleRounds) ? request.round : 0; };
     std::visit(Overloaded{
                    [&](const RequestVote& request) {
                        step.out.emplace_back(VoteDecided{from, request.term, false, false, reason});

@@ -157,34 +157,20 @@ struct RaftOptions : RaftTuning {
     bool mayAbstain = false;
     // Whether a leader refuses even a harmless membership change while a recovery is about to end (docs/reference/recovery.md).
     bool finishesRecoveryFirst = true;
-    bool legacyRecovery = false; // no recovery quorums: for replaying recordings made without them
-    // Acts as release 0.2.0 did, to replay its recordings: a recovering node blocks every membership change, and
-    // a leader keeps no entries for a follower that has installed a snapshot.
-    bool legacyBehavior = false;
-    // Acts as releases up to 0.3.0 did, to replay their recordings and submissions: the reply to a request of an earlier
-    // term repeats that request's round. This is unsafe. If the sender leads again, it takes the round for one of its
-    // new term, and may confirm a stale read.
-    bool repeatsStaleRounds = false;
     // After a failed assertion, the step has no effects and all later inputs are ignored. Without this the node
     // goes on, because a lesson may break a rule on purpose.
     bool stopsWhenBroken = false;
-    // Acts as releases up to 0.6.0 did, to replay their runs: without leader stickiness, a node grants a pre-vote even
-    // while it hears a leader.
-    bool lenientPreVotes = false;
     // One Apply carries all entries of a step. An effect for each would double the memory of a long log at a restart.
     bool appliesInBulk = false;
-    // Acts as release 0.7.0 did, to replay its runs: a leader that needs more copies than a majority, and hears only a
-    // majority, behaves as if the others were recovering their disks.
-    bool mixesQuorums = false;
-    std::array<bool, oldBehaviors.size()> otherOldBehaviors{}; // those without a field above; use has() and set()
     // A snapshot travels in messages of this size, and so do the entries for a follower that is far behind. A batch may
     // exceed `maxAppendBytes`. The host must split such messages, and repeat lost pieces. 0 = each fits a datagram.
     std::size_t maxBulkBytes = 0;
     // A new member is given up only when it makes no progress, and not after ten rounds (dissertation §4.2.1).
     bool waitsForSlowNewcomers = false;
+    std::array<bool, oldBehaviors.size()> activeOldBehaviors{}; // Only the replay of an old run sets any.
 
-    bool has(OldBehavior behavior) const;
-    void set(OldBehavior behavior, bool isOld);
+    bool has(OldBehavior behavior) const { return activeOldBehaviors.at(static_cast<std::size_t>(behavior)); }
+    void set(OldBehavior behavior, bool isOld) { activeOldBehaviors.at(static_cast<std::size_t>(behavior)) = isOld; }
 };
 
 // What a node finds on its disk when it comes up.
@@ -256,11 +242,6 @@ public:
     // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
     void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
     void end(OldBehavior behavior) { m_options.set(behavior, false); }
-    void endLegacyRecovery() { end(OldBehavior::UnsafeRecovery); }
-    void endLegacyBehavior() { end(OldBehavior::BlockingRecovery); }
-    void endStaleRounds() { end(OldBehavior::StaleRounds); }
-    void endMixedQuorums() { end(OldBehavior::UnconfirmedRefusals); }
-    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
     const char* brokenInvariant() const { return m_broken; }

@@ -46,7 +46,7 @@ QuorumState Raft::recoveryQuorum(const std::function<std::optional<bool>(const N
 VoteRejected Raft::voteDenial(bool pre) const
 {
     VoteRejected denial{m_currentTerm, leader().value_or(NodeId()), pre};
-    if (m_hasForgotten && !m_options.legacyRecovery) {
+    if (m_hasForgotten && !m_options.has(OldBehavior::UnsafeRecovery)) {
         denial.rejoining = m_incarnation.value();
         denial.abstains = m_options.mayAbstain;
     }
@@ -97,10 +97,12 @@ Raft::Recovery Raft::recoveryWithoutMajority()
         const Progress* progress = progressOf(id);
         return progress != nullptr && progress->heard && progress->rejoinsWith;
     };
-    if (m_options.legacyRecovery || quorumState(configuration(), isHeard) != QuorumState::Won)
+    if (m_options.has(OldBehavior::UnsafeRecovery)
+        || quorumState(configuration(), isHeard) != QuorumState::Won)
         return Recovery::Impossible;
     // A changed line may ask for more than a majority, and then no readmission would be enough.
-    if (!m_options.mixesQuorums && quorumState(configuration(), isHeard, needed()) != QuorumState::Won)
+    if (!m_options.has(OldBehavior::UnconfirmedRefusals)
+        && quorumState(configuration(), isHeard, needed()) != QuorumState::Won)
         return Recovery::Impossible;
     for (const NodeId& id : recoveryConfiguration().outgoing) {
         if (id != m_options.id && progressOf(id) == nullptr)

@@ -68,7 +68,7 @@ bool Raft::noteStanding(Progress& progress, std::uint64_t round, std::uint64_t r
     if (rejoining == 0 && !progress.rejoinsWith)
         return true;
     // A late answer can mislead the leader about the node's standing. The answer to a later round corrects that.
-    const bool isNewer = round > progress.standingSince && !m_options.legacyBehavior;
+    const bool isNewer = round > progress.standingSince && !m_options.has(OldBehavior::BlockingRecovery);
     if (rejoining == 0) {
         if (isNewer && progress.readmittedIn == 0) {
             progress.match = Index();
@@ -137,7 +137,7 @@ const Progress* Raft::recoveringObstacle(Time now, const Configuration& target, 
             continue;
         if (recovering == nullptr)
             recovering = &progress;
-        if (m_options.legacyBehavior || (m_options.finishesRecoveryFirst && isAboutToEnd(progress)) || isNewcomer(progress.peer))
+        if (m_options.has(OldBehavior::BlockingRecovery) || (m_options.finishesRecoveryFirst && isAboutToEnd(progress)) || isNewcomer(progress.peer))
             return recovering;
     }
     if (recovering == nullptr)

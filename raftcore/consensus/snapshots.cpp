@@ -120,7 +120,7 @@ Index Raft::compactableUpTo() const
 void Raft::keepEntriesFor(Progress& progress) const
 {
     constexpr std::uint64_t slack = 4'096;
-    if (!m_options.legacyBehavior)
+    if (!m_options.has(OldBehavior::BlockingRecovery))
         progress.kept = KeptEntries{2 * distance(progress.match, m_log.lastIndex()) + slack, progress.kept.has_value()};
 }
 
@@ -137,7 +137,7 @@ void Raft::limitKeptEntries(Step& step, Progress& progress)
     if (progress.kept && !isAnswering(step, progress))
         progress.kept.reset();
     if (progress.transfer) {
-        if (!m_options.legacyBehavior && isTooMuchToKeep(progress.transfer->snapshot->index)) {
+        if (!m_options.has(OldBehavior::BlockingRecovery) && isTooMuchToKeep(progress.transfer->snapshot->index)) {
             progress.next = progress.match.next();
             beginTransfer(step, progress);
         }
@@ -200,7 +200,7 @@ void Raft::resendSnapshot(Step& step, Progress& progress)
     // On a long link, the follower may still be answering earlier rounds, so the transfer has not failed.
     // On a slow one, a bulk chunk takes many rounds.
     const bool isUnderWay = sendsBulk() ? isAnswering(step, progress)
-        : !m_options.legacyBehavior && progress.ackedRound <= transfer.lastRound
+        : !m_options.has(OldBehavior::BlockingRecovery) && progress.ackedRound <= transfer.lastRound
             && progress.answeredSince(step.now - 2 * m_options.heartbeatInterval);
     if (isStuck && !isUnderWay && quiet >= 2 * patience + transfer.lateBy && m_snapshot->index > transfer.snapshot->index) {
         progress.next = progress.match.next();

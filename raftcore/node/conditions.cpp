@@ -14,7 +14,7 @@ bool Replica::isConditional(const Pending& pending) const
 {
     const auto* append = std::get_if<AppendRequest>(&pending.request.body);
     return append != nullptr && (append->prevLogIndex || append->prevLogTerm)
-        && !m_options.refusesUnconfirmed;
+        && !m_raft.options().has(OldBehavior::UnconfirmedRefusals);
 }
 
 bool Replica::isLogFullFor(const Pending& pending) const

@@ -149,7 +149,7 @@ void Replica::takeForwardResult(Time now, const NodeId& from, const ForwardResul
         resendAsAsked(now, it, result, host);
     else if (std::holds_alternative<RangeRequest>(it->second.request.body))
         rangeAnswered(now, it, result, host);
-    else if (result.ok && result.reason == resultTooLarge && !m_raft.options().legacyBehavior)
+    else if (result.ok && result.reason == resultTooLarge && !m_raft.options().has(OldBehavior::BlockingRecovery))
         awaitOwnResult(it, result, host);
     else if (result.ok)
         forwardAccepted(it, result, host);
@@ -250,9 +250,9 @@ void Replica::takeForward(Time now, const ForwardHistory::Sender& from, Incarnat
     const bool isAppend = message.op == ForwardOp::Append;
     // An append of a term that is on the disk since before the start may have been carried out by the incarnation
     // before this one: saying “not done” could let it be done twice, so nothing is said.
-    if (isAppend && message.term <= m_termAtStart && (message.term != m_assumedTerm || m_options.refusesUnconfirmed))
+    if (isAppend && message.term <= m_termAtStart && (message.term != m_assumedTerm || m_raft.options().has(OldBehavior::UnconfirmedRefusals)))
         return;
-    if (isAppend && m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
+    if (isAppend && m_raft.hasForgotten() && !m_raft.options().has(OldBehavior::UnsafeRecovery))
         return; // it does not know which terms it led
     if (isAppend) {
         switch (m_forwards.meet(from, incarnation, message.request, !m_raft.options().has(OldBehavior::ForwardsOnce))) {

@@ -124,7 +124,7 @@ RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
     const Log& log = m_raft.log();
     const std::size_t maxBytes =
         m_raft.options().maxBulkBytes > 0 ? bytesInFragments : m_options.maxResultBytes;
-    if (!m_options.refusesUnconfirmed)
+    if (!m_raft.options().has(OldBehavior::UnconfirmedRefusals))
         return m_committed.read(log, range.from, range.to,
                                 {.entries = wire::mostEntries, .encodedBytes = maxBytes, .endsAtGap = true});
     Index last = range.from;
@@ -141,7 +141,7 @@ Index Replica::firstToFetch(PendingMap::iterator it)
     Pending& pending = it->second;
     const auto& range = std::get<RangeRequest>(pending.request.body);
     Index own = range.from.previous();
-    if (!m_options.refusesUnconfirmed) {
+    if (!m_raft.options().has(OldBehavior::UnconfirmedRefusals)) {
         own = std::clamp(readableIndex(), own, range.to.previous());
         if (std::exchange(pending.doneAt, range.to) != range.to) {
             std::erase_if(m_lateReads, [it](const auto& each) { return each.second == it->first; });
@@ -206,7 +206,7 @@ void Replica::acceptRange(PendingMap::iterator it, Index ownUpTo, ReplicaHost& h
         return refuse(it, readInPages(), host);
     auto readOwn = m_committed.readLater(log, range.from, ownUpTo);
     const Index last = range.to;
-    const bool needsText = !isEmbedded() && !m_options.refusesUnconfirmed;
+    const bool needsText = !isEmbedded() && !m_raft.options().has(OldBehavior::UnconfirmedRefusals);
     Pending pending = take(it);
     auto read = [readOwn = std::move(readOwn), fetched = std::move(pending.fetched), ownUpTo, last,
                  needsText] {

@@ -135,7 +135,7 @@ void Replica::feed(Time now, const Input& input, ReplicaHost& host)
 {
     run(now, input, host);
     // Before it lost its disk, this node may have led any term up to the one in which it is readmitted.
-    if (m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
+    if (m_raft.hasForgotten() && !m_raft.options().has(OldBehavior::UnsafeRecovery))
         m_termAtStart = m_raft.currentTerm();
     if (!m_pending.empty())
         askNewLeader();

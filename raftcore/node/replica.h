@@ -30,16 +30,6 @@ struct ReplicaOptions {
     CommittedLog::Mode logMode = CommittedLog::Mode::Lab; // until an entry or a snapshot makes it a plain log
     std::uint64_t maxLogBytes = UINT64_MAX;
     std::string logNote{}; // CommittedLog::note(), from the disk
-    // Acts as releases up to 0.7.0 did, to replay their runs: a leader refuses ranges and conditions from its own view
-    // of Raft's log, and one that leads from the start drops forwarded appends.
-    bool refusesUnconfirmed = false;
-
-    void set(OldBehavior behavior, bool isOld)
-    {
-        raft.set(behavior, isOld);
-        if (behavior == OldBehavior::UnconfirmedRefusals)
-            refusesUnconfirmed = isOld;
-    }
 };
 
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
@@ -86,14 +76,9 @@ public:
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void end(OldBehavior behavior)
     {
-        m_options.set(behavior, false);
+        m_options.raft.set(behavior, false);
         m_raft.end(behavior);
     }
-    void endLegacyRecovery() { end(OldBehavior::UnsafeRecovery); }
-    void endLegacyBehavior() { end(OldBehavior::BlockingRecovery); }
-    void endStaleRounds() { end(OldBehavior::StaleRounds); }
-    void endLenientPreVotes() { end(OldBehavior::LenientPreVotes); }
-    void endUnconfirmedRefusals() { end(OldBehavior::UnconfirmedRefusals); }
     // Entries that the leader's log is known to hold. If a snapshot replaces this node's log, they show how much of
     // that log was committed.
     void setLeaderEntries(std::vector<std::pair<Index, Term>> entries) { m_leaderEntries = std::move(entries); }

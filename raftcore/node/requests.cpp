@@ -248,7 +248,7 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             endPage(pending);
         if (pending.origin && (!leads || m_raft.currentTerm() != pending.origin->term)) {
             refuse(it, why::NotLeader{leader.value_or(NodeId())}, host);
-        } else if (range != nullptr && (range->to <= readableIndex() || (leads && m_options.refusesUnconfirmed))) {
+        } else if (range != nullptr && (range->to <= readableIndex() || (leads && m_raft.options().has(OldBehavior::UnconfirmedRefusals)))) {
             answerRange(it, host);
         } else if (m_committed.mode() == CommittedLog::Mode::Plain && isQuery(pending.request, pending.entries)) {
             refuse(it, noStateToQuery(), host); // The node that took it did not know that yet.
@@ -297,7 +297,7 @@ void Replica::propose(Time now, const std::vector<RequestId>& ids, ReplicaHost& 
         Pending& pending = m_pending.at(id);
         Proposal& proposal = input.proposals.emplace_back();
         proposal.request = id;
-        if (const auto* append = std::get_if<AppendRequest>(&pending.request.body); append != nullptr && m_options.refusesUnconfirmed) {
+        if (const auto* append = std::get_if<AppendRequest>(&pending.request.body); append != nullptr && m_raft.options().has(OldBehavior::UnconfirmedRefusals)) {
             proposal.prevLogIndex = append->prevLogIndex;
             proposal.prevLogTerm = append->prevLogTerm;
         }
@@ -422,7 +422,7 @@ void Replica::accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaH
     result.entries = std::move(accepted.entries);
     result.lastIndex = accepted.lastIndex;
     result.mode = accepted.mode;
-    if (const auto* range = std::get_if<RangeRequest>(&pending.request.body); range != nullptr && !m_options.refusesUnconfirmed) {
+    if (const auto* range = std::get_if<RangeRequest>(&pending.request.body); range != nullptr && !m_raft.options().has(OldBehavior::UnconfirmedRefusals)) {
         result.numbers = {range->from.value()};
     } else if (isEmbedded() && !pending.session.isZero()) { // An earlier leader may have appended the batch.
         if (const Term term = termOfApplied(result.lastIndex, host); term != pending.origin->term)

@@ -67,14 +67,12 @@ public:
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
         std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand",
                                             "noAbstentions", "leader", "nextIndex", "dataCenters", "dataCenterDelays"};
-        Corrections corrections = m_out.corrections();
         for (const OldBehaviorInfo& old : oldBehaviors) {
             if (!old.isOnlyInRecordings) {
                 names.emplace_back(old.member);
-                number(old.member, corrections[old.behavior], Term::limit - 1);
+                number(old.member, m_out.corrections[old.behavior], Term::limit - 1);
             }
         }
-        m_out.setCorrections(corrections);
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -391,7 +389,7 @@ std::string toJson(const LabOptions& given)
     if (options.noAbstentions)
         out.member("noAbstentions", true);
     for (const OldBehaviorInfo& old : oldBehaviors) {
-        if (const std::uint64_t from = options.corrections()[old.behavior]; from != Corrections::always && !old.isOnlyInRecordings)
+        if (const std::uint64_t from = options.corrections[old.behavior]; from != Corrections::always && !old.isOnlyInRecordings)
             out.member(old.member, from);
     }
     std::vector<Rule> on;

@@ -287,7 +287,7 @@ Scenario fromRun(const cluster::LabOptions& options, const std::vector<cluster::
     scenario.cluster = options;
     scenario.cluster.schedule = schedule;
     if (!cluster::dependsOnStrictPreVotes(scenario.cluster))
-        scenario.cluster.strictPreVotesFrom = 1;
+        scenario.cluster.corrections[OldBehavior::LenientPreVotes] = Corrections::always;
     Step step;
     const auto condition = [](const std::string& json) {
         Result<Condition> made = conditionFromText(json);

@@ -79,7 +79,7 @@ bool holds(const Fault& fault, const NodeId& from, const NodeId& to)
 
 ClusterState::ClusterState(const Header& header)
     : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning()), electionsByHand(header.electionsByHand),
-      dataCenters(header.dataCenters), m_corrections(header.corrections())
+      dataCenters(header.dataCenters), m_corrections(header.corrections)
 {
     for (const NodeId& id : header.nodes) {
         if (nodes.size() < maxNodes && !node(id)) {

@@ -11,7 +11,6 @@
 
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace raft::trace {
@@ -44,57 +43,24 @@ struct Header : RaftTuning {
     Duration requestTimeout{};     // 0 = ten election timeouts, and a second at least
     std::uint64_t maxAppendBytes = 0; // of encoded entries in one AppendEntries; 0 = what a datagram holds
     std::optional<Origin> origin;
-    // The first event at which lost disks follow docs/reference/recovery.md. 0 = never: the file predates that protocol.
-    std::uint64_t recoveryFrom = 1;
-    // The first event at which nodes no longer act as in release 0.2.0 (RaftOptions::legacyBehavior). 0 = never.
-    std::uint64_t revisedFrom = 1;
-    // The first event at which nodes no longer repeat stale rounds (RaftOptions::repeatsStaleRounds). 0 = never.
-    std::uint64_t freshRoundsFrom = 1;
     bool noAbstentions = false; // an earlier run of this cluster ruled them out (RaftOptions::mayAbstain)
     bool latePackets = false;   // packets that cross a wipe were delivered
     std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported
     std::vector<std::string> sources; // the log files that events were read from (Event::source)
     bool electionsByHand = false;     // at the beginning; an `admin` event changes it
-    // The first event at which PreVote alone protects an active leader (see RaftOptions::lenientPreVotes). 0 = never.
-    std::uint64_t strictPreVotesFrom = 1;
     InitialLeader leader{};
-    // The first event at which a leader confirms what it refuses (see ReplicaOptions::refusesUnconfirmed). 0 = never.
-    std::uint64_t trueRefusalsFrom = 1;
     DataCenters dataCenters{}; // at the beginning; an `admin` event changes them
-    Corrections otherCorrections{}; // those without a field above; use corrections() and setCorrections()
+    Corrections corrections{}; // when its nodes stop acting as those of earlier releases
 
-    Corrections corrections() const
-    {
-        Corrections all = otherCorrections;
-        for (const auto& [behavior, field] : correctionFields())
-            all[behavior] = this->*field;
-        return all;
-    }
-    void setCorrections(const Corrections& all)
-    {
-        otherCorrections = all;
-        for (const auto& [behavior, field] : correctionFields())
-            this->*field = std::exchange(otherCorrections[behavior], Corrections::always);
-    }
     bool knows(Known fact) const
     {
         return known ? known->has(fact) : mode != Mode::Imported || fact == Known::Terms || fact == Known::Roles;
     }
     // A log may lack a node or a line, so it never shows that something did not happen, or that there was no leader.
     bool isOfLog() const { return mode == Mode::Imported && !knows(Known::Timers) && !knows(Known::Messages); }
-    bool hasStrictPreVotesAt(std::uint64_t n) const { return strictPreVotesFrom != 0 && n >= strictPreVotesFrom; }
+    bool hasStrictPreVotesAt(std::uint64_t n) const { return !corrections.isOldAt(OldBehavior::LenientPreVotes, n); }
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;
-
-private:
-    static constexpr std::array<std::pair<OldBehavior, std::uint64_t Header::*>, 5> correctionFields()
-    {
-        return {{{OldBehavior::UnsafeRecovery, &Header::recoveryFrom},
-                 {OldBehavior::BlockingRecovery, &Header::revisedFrom},
-                 {OldBehavior::StaleRounds, &Header::freshRoundsFrom},
-                 {OldBehavior::LenientPreVotes, &Header::strictPreVotesFrom},
-                 {OldBehavior::UnconfirmedRefusals, &Header::trueRefusalsFrom}}};
-    }
 };
 
 } // namespace raft::trace

@@ -123,13 +123,11 @@ Result<Header> headerFromJson(std::string_view line)
     else
         header.configuration = Configuration::ofVoters(header.nodes);
     readConfig(in, document, header);
-    Corrections corrections;
     for (const OldBehaviorInfo& old : oldBehaviors) {
-        corrections[old.behavior] = Corrections::never;
+        header.corrections[old.behavior] = Corrections::never;
         if (find(document, old.member))
-            in.member(document, old.member, corrections[old.behavior]);
+            in.member(document, old.member, header.corrections[old.behavior]);
     }
-    header.setCorrections(corrections);
     if (find(document, "leader")) {
         in.member(document, "leader", header.leader.node);
         in.member(document, "nextIndex", header.leader.nextIndex);

@@ -99,7 +99,7 @@ std::string toJsonLine(const Header& header)
     writer.EndObject();
     out.member("rulesOff", header.rulesOff);
     for (const OldBehaviorInfo& old : oldBehaviors) {
-        if (const std::uint64_t from = header.corrections()[old.behavior]; from != Corrections::never)
+        if (const std::uint64_t from = header.corrections[old.behavior]; from != Corrections::never)
             out.member(old.member, from);
     }
     if (!header.leader.node.isEmpty()) {

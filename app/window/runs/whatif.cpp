@@ -46,8 +46,9 @@ RunPlan differing(RunPlan plan, const ui::WhatIf& difference, raft::Time until)
 {
     if (const auto* rule = std::get_if<ui::whatif::Rule>(&difference)) {
         plan.options.rules.set(rule->rule, rule->on);
+        // The question is about today's rules, even in an old run.
         if (rule->rule == raft::Rule::PreVote || rule->rule == raft::Rule::LeaderStickiness)
-            plan.options.strictPreVotesFrom = 1; // The question is about today's rules, even in an old run.
+            plan.options.corrections[raft::OldBehavior::LenientPreVotes] = raft::Corrections::always;
     } else if (const auto* delay = std::get_if<ui::whatif::Delay>(&difference)) {
         plan.options.delay = delay->delay;
         plan.options.jitter = delay->jitter;

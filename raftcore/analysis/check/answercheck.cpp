@@ -24,7 +24,7 @@ bool isOff(const trace::Header& header, Rule rule)
 
 AnswerCheck::AnswerCheck(World& world, const trace::Header& header)
     : m_world(world)
-    , m_corrections(header.corrections())
+    , m_corrections(header.corrections)
     , m_isOurs(header.knows(trace::Known::Inputs))
     , m_mayLackNoOps(isOff(header, Rule::NoOpAtTermStart) && !isOff(header, Rule::Shortcuts))
 { }

@@ -20,7 +20,7 @@ trace::Header headerOf(const LabOptions& options)
     const std::vector<NodeId> nodes = numberedNodes(options.nodes);
     trace::Header header = headerOf(trace::Mode::Lab, options, nodes, nodes, clusterName(options.seed));
     header.started = options.started;
-    header.setCorrections(options.corrections());
+    header.corrections = options.corrections;
     header.leader = options.leader;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
@@ -42,43 +42,12 @@ void putInOrder(std::vector<Planned>& schedule)
     });
 }
 
-constexpr std::array correctionFields{std::pair(OldBehavior::StaleRounds, &LabOptions::freshRoundsFrom),
-                                      std::pair(OldBehavior::LenientPreVotes, &LabOptions::strictPreVotesFrom),
-                                      std::pair(OldBehavior::UnconfirmedRefusals, &LabOptions::trueRefusalsFrom)};
-constexpr std::array neverCorrectedFields{std::pair(OldBehavior::UnsafeRecovery, &LabOptions::legacyRecovery),
-                                          std::pair(OldBehavior::BlockingRecovery, &LabOptions::legacyBehavior)};
-
 } // namespace
-
-Corrections LabOptions::corrections() const
-{
-    Corrections all = otherCorrections;
-    for (const auto& [behavior, field] : correctionFields)
-        all[behavior] = this->*field;
-    for (const auto& [behavior, isNever] : neverCorrectedFields) {
-        if (this->*isNever)
-            all[behavior] = Corrections::never;
-    }
-    return all;
-}
-
-void LabOptions::setCorrections(const Corrections& all)
-{
-    otherCorrections = all;
-    for (const auto& [behavior, field] : correctionFields)
-        this->*field = std::exchange(otherCorrections[behavior], Corrections::always);
-    for (const auto& [behavior, isNever] : neverCorrectedFields) {
-        this->*isNever = all[behavior] == Corrections::never;
-        otherCorrections[behavior] = std::max(all[behavior], Corrections::always);
-    }
-}
 
 void LabOptions::endOldBehaviorsAfter(std::uint64_t event)
 {
-    Corrections all = corrections();
     for (const OldBehaviorInfo& old : oldBehaviors)
-        all[old.behavior] = std::min(all[old.behavior], event + 1);
-    setCorrections(all);
+        corrections[old.behavior] = std::min(corrections[old.behavior], event + 1);
 }
 
 LabOptions labOptionsOf(const trace::Header& header)
@@ -118,7 +87,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options, const trace::Header& hea
     // Messages are cut as they would be if they were datagrams.
     CoreOptions core = coreOptionsOf(options, header.configuration, header.nodes, wire::Framing{header.cluster});
     for (const OldBehaviorInfo& old : oldBehaviors)
-        core.replica.set(old.behavior, header.corrections().isOldAt(old.behavior, 1));
+        core.replica.raft.set(old.behavior, header.corrections.isOldAt(old.behavior, 1));
     core.leader = header.leader;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
@@ -188,7 +157,7 @@ void Lab::endOldBehaviorsWhenDue(std::uint64_t nextEvent)
 {
     if (!std::exchange(m_mayHaveOldBehaviors, false))
         return;
-    const Corrections corrections = trace()->header().corrections();
+    const Corrections& corrections = trace()->header().corrections;
     for (const OldBehaviorInfo& old : oldBehaviors) {
         if (corrections.isOldAt(old.behavior, nextEvent))
             m_mayHaveOldBehaviors = true;

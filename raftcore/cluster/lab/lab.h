@@ -22,16 +22,11 @@ struct LabOptions : ClusterOptions {
     std::size_t maxAppendBytes = 0; // of encoded entries in one AppendEntries; 0 = what a datagram holds
     std::string name;              // the run's, for its title; may be empty
     std::string started = trace::Header().started; // ISO 8601, for the header
-    std::uint64_t freshRoundsFrom = 1; // as in trace::Header; only the replay of an older release's data sets it
     // Its nodes run in place of ours (labprogram.h). It has its own timers, rules and disks.
     std::shared_ptr<const LabProgram> program{};
-    std::uint64_t strictPreVotesFrom = 1; // as in trace::Header; it is for the runs of releases up to 0.6.0
     InitialLeader leader{};               // Its disk must hold its vote for itself.
-    std::uint64_t trueRefusalsFrom = 1;   // as in trace::Header; it is for the runs of releases up to 0.7.0
-    Corrections otherCorrections{};       // those without a field; use corrections() and setCorrections()
+    Corrections corrections{};            // as in trace::Header; only the replay of an older release's data sets them
 
-    Corrections corrections() const;
-    void setCorrections(const Corrections& all);
     // For a fork after this event: the old behaviors that have an end last no further.
     void endOldBehaviorsAfter(std::uint64_t event);
 };
@@ -39,8 +34,8 @@ struct LabOptions : ClusterOptions {
 // The settings with which a recorded run began, for today's nodes. Its schedule, disks and first leader are left out.
 LabOptions labOptionsOf(const trace::Header& header);
 
-// Whether `strictPreVotesFrom` can change this run. For that, the rules or the schedule must have PreVote on at some
-// time, and leader stickiness off at some time.
+// Whether OldBehavior::LenientPreVotes can change this run. For that, the rules or the schedule must have PreVote on at
+// some time, and leader stickiness off at some time.
 bool dependsOnStrictPreVotes(const LabOptions& options);
 
 // Whether a Lab can be made of them; the error is for a person.

@@ -87,7 +87,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
     if (options.origin) // A fork of an older recording continues as today's nodes act.
-        header.setCorrections(recorded.corrections().continuedAfter(options.until));
+        header.corrections = recorded.corrections.continuedAfter(options.until);
 
     const bool isLed = comesFromLive(recorded);
     self->m_ledUntil = !isLed ? 0 : recorded.mode == trace::Mode::Live ? ~std::uint64_t{0} : recorded.origin->events;

@@ -282,8 +282,8 @@ private:
         if (!header)
             return State::Changed;
         if (branch.setup) // Only the header shows that an earlier release has played the run.
-            branch.setup->setCorrections(
-                header->corrections().continuedAfter(branch.events, branch.setup->corrections()));
+            branch.setup->corrections =
+                header->corrections.continuedAfter(branch.events, branch.setup->corrections);
         const auto store = copyEvents(*base.branch.trace, shared, std::move(*header));
         branch.trace = store;
         while (store->size() < shared + own) {

@@ -121,21 +121,21 @@ Result<Submission> solve(const Assignment& assignment)
 
 scenario::Scenario asPlayedBy(const Submission& submission, scenario::Scenario exercise)
 {
-    exercise.cluster.setCorrections(submission.corrections);
+    exercise.cluster.corrections = submission.corrections;
     return exercise;
 }
 
 void continueToday(Assignment& asPlayed, const Corrections& asWritten)
 {
-    const Corrections played = asPlayed.scenario.cluster.corrections();
-    asPlayed.options.setCorrections(played.continuedAfter(asPlayed.startEvent, asWritten));
-    asPlayed.scenario.cluster.setCorrections(asWritten);
+    const Corrections played = asPlayed.scenario.cluster.corrections;
+    asPlayed.options.corrections = played.continuedAfter(asPlayed.startEvent, asWritten);
+    asPlayed.scenario.cluster.corrections = asWritten;
 }
 
 Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
                              const std::string& normalizedStudent)
 {
-    const Corrections asWritten = exercise.cluster.corrections();
+    const Corrections asWritten = exercise.cluster.corrections;
     Result<Assignment> assignment =
         assign(asPlayedBy(submission, std::move(exercise)), submission.student, normalizedStudent);
     if (assignment)
@@ -149,8 +149,8 @@ Replay replay(const Assignment& assignment, const Submission& submission)
     const std::uint64_t last =
         std::clamp(submission.events, assignment.startEvent, assignment.startEvent + mostAttemptEvents);
     Assignment asPlayed = assignment;
-    asPlayed.options.setCorrections(
-        submission.corrections.continuedAfter(last, assignment.scenario.cluster.corrections()));
+    asPlayed.options.corrections =
+        submission.corrections.continuedAfter(last, assignment.scenario.cluster.corrections);
     Replay replayed{startLab(asPlayed), {}};
     cluster::Lab& lab = *replayed.lab;
     const trace::TraceStore& run = *lab.trace();

@@ -46,7 +46,7 @@ Submission submissionOf(const Assignment& assignment, const trace::TraceStore& r
     const GoalStatus status = GoalTracker(assignment).statusAt(run, std::max(n, assignment.startEvent));
     Submission submission{
         assignment.student, studentsCopy(assignment.scenario), {}, status.event, std::move(answers)};
-    submission.corrections = run.header().corrections();
+    submission.corrections = run.header().corrections;
     run.forEach(assignment.startEvent + 1, status.event, [&submission](const trace::Event& event) {
         if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
             if (Result<cluster::Command> command = cluster::commandFromTrace(given->command))

@@ -264,7 +264,7 @@ private:
             return staged.error();
         begin(std::move(*staged), !lesson.exercise);
         if (resumes) {
-            course::continueToday(*m_run.assignment, lesson.cluster.corrections());
+            course::continueToday(*m_run.assignment, lesson.cluster.corrections);
             use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
         }
         return Value::object({{"piece", piece()}});

@@ -113,14 +113,13 @@ Result<LinkedRun> runOfLink(std::string_view link)
     const Result<trace::JsonLines> json = trace::JsonLines::parse(file);
     if (!json)
         return damaged;
-    options.setCorrections(asPlayed(json->root(), options.corrections()));
+    options.corrections = asPlayed(json->root(), options.corrections);
     cluster::Lab lab(options);
     const auto isTooLong = [&lab] { return std::max(lab.trace()->size(), lab.steps()) > mostPageEvents; };
     lab.runUntil(until->time, isTooLong);
     if (isTooLong())
         return linkTooLarge();
-    options.setCorrections(
-        options.corrections().continuedAfter(lab.trace()->size(), read->cluster.corrections()));
+    options.corrections = options.corrections.continuedAfter(lab.trace()->size(), read->cluster.corrections);
     return LinkedRun{std::move(options), until->time};
 }
 

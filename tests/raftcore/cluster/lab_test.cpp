@@ -189,7 +189,7 @@ void LabTest::everyCompilerMakesTheSameRun()
 {
     const auto hashOf = [](std::uint64_t resendsFrom) {
         LabOptions options = eventful(7);
-        options.otherCorrections[OldBehavior::ForwardsOnce] = resendsFrom;
+        options.corrections[OldBehavior::ForwardsOnce] = resendsFrom;
         Lab lab(options, judges());
         lab.runUntil(Time(10'000'000));
         return QString::fromStdString(trace::toHex16(lab.trace()->hash()));

@@ -309,7 +309,8 @@ private:
         options.rules = RuleBook::paper();
         options.mayAbstain = mayAbstain;
         options.finishesRecoveryFirst = false;
-        options.legacyRecovery = options.legacyBehavior = m_bounds.usesOlderRule;
+        options.set(OldBehavior::UnsafeRecovery, m_bounds.usesOlderRule);
+        options.set(OldBehavior::BlockingRecovery, m_bounds.usesOlderRule);
         Raft raft(options, Restored{Incarnation(incarnation), {}, {}, {}, {}, nullptr, recovers}, {});
         Effects effects;
         raft.start(Time(), effects);

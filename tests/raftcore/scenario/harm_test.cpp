@@ -339,7 +339,7 @@ private Q_SLOTS:
         for (const bool isOld : {true, false}) {
             cluster::LabOptions options =
                 clusterForMoves(3, basicWith(QStringLiteral("electionRestriction")));
-            options.otherCorrections[OldBehavior::KeepsCommitted] =
+            options.corrections[OldBehavior::KeepsCommitted] =
                 isOld ? Corrections::never : Corrections::always;
             Lab lab(options, scenario::monitors());
             const auto play = [&lab](Kind kind, const char* node, const char* hearer) {

@@ -310,10 +310,10 @@ private Q_SLOTS:
     {
         const QString link = testclass::sourcePath("tests/raftcore/scenario/soak/release-0.6.0/link.txt");
         auto options = raft::page::runOfLink(*raft::files::readText(link.toStdString(), 1U << 24U))->options;
-        options.strictPreVotesFrom = 0;
+        options.corrections[raft::OldBehavior::LenientPreVotes] = raft::Corrections::never;
         raft::cluster::Lab old(options, raft::scenario::monitors());
         old.runUntil(3s);
-        options.strictPreVotesFrom = 1;
+        options.corrections[raft::OldBehavior::LenientPreVotes] = raft::Corrections::always;
         app::SavedRun run;
         app::SavedBranch& branch = run.branches.emplace_back();
         branch.trace = old.trace();
@@ -329,7 +329,7 @@ private Q_SLOTS:
             QCOMPARE(lab.trace()->hash(), old.trace()->hash());
             QCOMPARE(lab.schedule().size(), old.schedule().size());
             lab.runUntil(4s);
-            QVERIFY(!lab.core().hasLenientPreVotes());
+            QVERIFY(!lab.core().has(raft::OldBehavior::LenientPreVotes));
         }
     }
 

@@ -97,7 +97,7 @@ std::unique_ptr<Lab> playChaos(std::uint64_t seed, std::uint64_t resendsFrom)
     options.seed = seed;
     options.nodes = seed % 2 == 0 ? 3 : 5;
     options.rules = rulesOf(allRuleSets.at(seed % allRuleSets.size()));
-    options.otherCorrections[OldBehavior::ForwardsOnce] = resendsFrom;
+    options.corrections[OldBehavior::ForwardsOnce] = resendsFrom;
     options.schedule =
         soak::scheduleOf(soak::planChaos({.seed = seed, .nodes = options.nodes, .length = 6s, .most = 1s}));
     options.schedule.push_back(at(1, command::ConfigureClient{"member", {}, true, 0}));
@@ -287,7 +287,7 @@ private Q_SLOTS:
         QFETCH(QString, lost);
         QFETCH(int, rules);
         LabOptions options = ledByFirst(static_cast<RuleSet>(rules));
-        options.otherCorrections[OldBehavior::ForwardsOnce] = Corrections::never;
+        options.corrections[OldBehavior::ForwardsOnce] = Corrections::never;
         trace::fault::PacketRule drop;
         drop.types = {lost.toStdString()};
         options.schedule.push_back(lost == "leader" ? at(500, command::KillLeader{}) : inflictAt(500, drop));
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(tallyOf(*old.trace()).violations, "");
 
         trace::Header header = old.trace()->header();
-        header.setCorrections({});
+        header.corrections = {};
         trace::TraceStore asIfNew(header);
         old.trace()->forEach(1, old.trace()->size(), [&asIfNew](const trace::Event& event) {
             asIfNew.append(event.t, event.node, event.body);
@@ -392,20 +392,20 @@ private Q_SLOTS:
             corrections[old.behavior] = 5'000;
             LabOptions options;
             options.noAbstentions = true;
-            options.setCorrections(corrections);
+            options.corrections = corrections;
             Lab lab(options);
             lab.runUntil(500ms);
             QVERIFY(lab.core().has(old.behavior));
-            QVERIFY(trace::headerFromJson(trace::toJsonLine(lab.trace()->header()))->corrections()
+            QVERIFY(trace::headerFromJson(trace::toJsonLine(lab.trace()->header()))->corrections
                     == corrections);
             const auto fork = forkLab(lab, 100);
             fork->runUntil(500ms);
             QVERIFY(!fork->core().has(old.behavior));
 
             scenario::Scenario kept = scenario::keepRun(*lab.trace(), {})->scenario;
-            kept.cluster.setCorrections(corrections);
+            kept.cluster.corrections = corrections;
             const LabOptions read = scenario::fromJson(scenario::toJson(kept))->cluster;
-            QVERIFY(read.noAbstentions && (old.isOnlyInRecordings || read.corrections() == corrections));
+            QVERIFY(read.noAbstentions && (old.isOnlyInRecordings || read.corrections == corrections));
         }
     }
 };

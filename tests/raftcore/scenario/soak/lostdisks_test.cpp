@@ -368,7 +368,8 @@ private Q_SLOTS:
             LabOptions options = labOf(3);
             options.snapshotEntries = 100;
             options.keptEntries = 10;
-            options.legacyBehavior = isLegacy;
+            if (isLegacy)
+                options.corrections[OldBehavior::BlockingRecovery] = Corrections::never;
             Scene scene(options);
             scene.give(command::AppendStream{s1, "stream", 300});
             scene.give(command::KillNode{s3}, 1s);
@@ -401,7 +402,7 @@ private Q_SLOTS:
     void theSoakFindsTheLostWriteOfTheOlderRule()
     {
         LabOptions options = labOf(5);
-        options.legacyRecovery = true;
+        options.corrections[OldBehavior::UnsafeRecovery] = Corrections::never;
         for (const char* text : {"violates acknowledged", "violates linearizable"}) {
             const Result<soak::Goal> goal = soak::parseGoal(text);
             QVERIFY(goal);

@@ -181,7 +181,7 @@ private Q_SLOTS:
         for (std::uint64_t seed = 1; seed <= 6; ++seed) {
             LabOptions options = chaosOf(seed, {});
             const std::uint64_t today = played(options, lengthOfChaos)->hash();
-            options.otherCorrections[OldBehavior::KeepsCommitted] = Corrections::never;
+            options.corrections[OldBehavior::KeepsCommitted] = Corrections::never;
             QCOMPARE(played(options, lengthOfChaos)->hash(), today);
         }
     }
@@ -191,7 +191,7 @@ private Q_SLOTS:
         const page::LinkedRun run =
             *page::runOfLink("#run=" + oldScenario().toBase64(QByteArray::Base64UrlEncoding).toStdString());
         LabOptions options = run.options;
-        options.setCorrections({});
+        options.corrections = {};
         const auto today = played(options, run.end);
         QCOMPARE(termAtFirst(*today), 2U);
         QCOMPARE(QString(ui::scene::machinesNotice(stateOf(*today))),
@@ -216,7 +216,7 @@ private Q_SLOTS:
         const page::LinkedRun old =
             *page::runOfLink("#run=" + oldScenario().toBase64(QByteArray::Base64UrlEncoding).toStdString());
         page::LinkedRun today = old;
-        today.options.setCorrections({});
+        today.options.corrections = {};
         for (const auto& [run, term] : {std::pair(old, 1U), std::pair(today, 2U)}) {
             const page::LinkedRun opened = *page::runOfLink(*page::linkTo(run));
             QCOMPARE(termAtFirst(*played(opened.options, opened.end)), term);

@@ -133,10 +133,10 @@ private Q_SLOTS:
         const auto old = course::submissionFromJson(oldText("submission.json"));
         const auto assignment = course::assign(old->exercise);
         const std::unique_ptr<Lab> lab = course::replay(*assignment, *old).lab;
-        QVERIFY(lab->core().repeatsStaleRounds());
+        QVERIFY(lab->core().has(OldBehavior::StaleRounds));
         lab->runUntil(2s);
-        QVERIFY(!lab->core().repeatsStaleRounds());
-        QVERIFY(!lab->core().node(NodeId("S1"))->replica->raft().options().repeatsStaleRounds);
+        QVERIFY(!lab->core().has(OldBehavior::StaleRounds));
+        QVERIFY(!lab->core().node(NodeId("S1"))->replica->raft().options().has(OldBehavior::StaleRounds));
         QCOMPARE(replayStore(*lab->trace()).reason, "");
 
         const course::Submission again =
@@ -146,7 +146,7 @@ private Q_SLOTS:
 
         const std::unique_ptr<Lab> undone = forkLab(*lab, lab->trace()->firstAtOrAfter(900ms));
         undone->runUntil(1s);
-        QVERIFY(!undone->core().repeatsStaleRounds());
+        QVERIFY(!undone->core().has(OldBehavior::StaleRounds));
     }
 
     void anOldLinkRunsUnderTodaysRulesWithItsCommandsOnTime()
@@ -196,7 +196,7 @@ private Q_SLOTS:
             soak::Case of = soak::caseOf(seed, soakOptions(3), 10s);
             const std::optional<soak::Found> withFix = soak::run(of).found;
             QVERIFY2(!withFix, withFix ? (std::to_string(seed) + ": " + withFix->code).c_str() : "");
-            of.lab.freshRoundsFrom = 0;
+            of.lab.corrections[OldBehavior::StaleRounds] = Corrections::never;
             if (const std::optional<soak::Found> withoutFix = soak::run(of).found)
                 found.insert(withoutFix->code);
         }

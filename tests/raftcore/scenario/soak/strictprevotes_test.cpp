@@ -57,7 +57,7 @@ bool becomesStable(Lab& lab)
 {
     const Time settled = lab.now() + 1s;
     lab.runUntil(settled + 2s);
-    return !lab.core().hasLenientPreVotes() && electionsSince(*lab.trace(), settled) == 0;
+    return !lab.core().has(OldBehavior::LenientPreVotes) && electionsSince(*lab.trace(), settled) == 0;
 }
 
 // S1 leads, and from 1 s on S2 does not hear it.
@@ -100,7 +100,7 @@ private Q_SLOTS:
             lab.runUntil(9s);
             QVERIFY2(stateOf(*lab.trace()).leader() != nullptr, name.c_str());
 
-            options.strictPreVotesFrom = 0;
+            options.corrections[OldBehavior::LenientPreVotes] = Corrections::never;
             Lab lenient(options);
             lenient.runUntil(2s);
             QVERIFY2(electionsSince(*lenient.trace(), 1s) > 0, name.c_str());
@@ -151,7 +151,7 @@ private Q_SLOTS:
     void aNewLinkIsNotTakenForAnOldOne()
     {
         const auto link = page::runOfLink(*page::linkTo({withCutLink(1, 3, true), 2s}));
-        QCOMPARE(link->options.strictPreVotesFrom, 1U);
+        QCOMPARE(link->options.corrections[OldBehavior::LenientPreVotes], 1U);
     }
 
     void anOldSubmissionKeepsItsGradeAlsoWhenItIsResumed()

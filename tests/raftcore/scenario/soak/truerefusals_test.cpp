@@ -61,7 +61,7 @@ std::unique_ptr<Lab> playLogClients(std::uint64_t seed, std::uint64_t trueRefusa
     options.seed = seed;
     options.nodes = 3;
     options.rules = rulesOf(allRuleSets[seed % allRuleSets.size()]);
-    options.trueRefusalsFrom = trueRefusalsFrom;
+    options.corrections[OldBehavior::UnconfirmedRefusals] = trueRefusalsFrom;
     options.schedule =
         soak::scheduleOf(soak::planChaos({.seed = seed, .nodes = 3, .length = 6s, .most = 1s}));
     options.schedule.push_back(at(1, command::ConfigureClient{"writer", {}, true, 4}));
