@@ -91,11 +91,11 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
     std::vector<Command> all = commands;
     all.insert(all.end(), plannedCommands.begin(), plannedCommands.end());
     std::vector<NodeId> known = withAdded(nodes, all);
-    all.push_back(raft::cluster::setDataCenters(centers));
+    all.emplace_back(raft::cluster::command::SetDataCenters{centers});
     std::set<NodeId> centerNames;
     for (const Command& command : all) {
-        if (const raft::trace::DataCenters* set = raft::cluster::dataCentersSetBy(command))
-            std::ranges::copy(set->names(), std::inserter(centerNames, centerNames.end()));
+        if (const auto* set = std::get_if<raft::cluster::command::SetDataCenters>(&command))
+            std::ranges::copy(set->centers.names(), std::inserter(centerNames, centerNames.end()));
     }
     known.insert(known.end(), centerNames.begin(), centerNames.end());
     for (std::size_t k = 0; k < commands.size(); ++k) {

@@ -203,6 +203,7 @@ Result<Ok> ClusterCore::dispatch(const Command& command)
             [this](const command::Tune& of) { return tune(of); },
             [this](const command::SetRule& of) { return setRule(of); },
             [this](const command::ElectionsByHand& of) { return setElectionsByHand(of.on); },
+            [this](const command::SetDataCenters& of) { return placeNodes(of.centers); },
             [this](const command::Move& of) { return makeMove(of); },
             [this](const command::Note& of) -> Result<Ok> {
                 record(NodeId(), trace::Noted{of.text});

@@ -24,7 +24,7 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     bool noAbstentions = false;  // as in trace::Header
     bool latePackets = false;    // packets sent by or to a disk that was wiped since are delivered, not dropped
     bool electionsByHand = false; // at the beginning; see command::ElectionsByHand
-    trace::DataCenters dataCenters{}; // at the beginning; see setDataCenters()
+    trace::DataCenters dataCenters{}; // at the beginning; see command::SetDataCenters
 };
 
 // Whether a cluster can be made of them; the error is for a person.

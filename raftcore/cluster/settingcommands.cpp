@@ -86,8 +86,6 @@ Result<Ok> ClusterCore::placeNodes(const trace::DataCenters& wanted)
 
 Result<Ok> ClusterCore::tune(const command::Tune& command)
 {
-    if (command.dataCenters)
-        return placeNodes(*command.dataCenters);
     const bool isForAll = command.node.isEmpty();
     if (!isForAll && !m_nodes.contains(command.node))
         return text::unknownNode(command.node);

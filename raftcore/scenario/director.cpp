@@ -23,7 +23,7 @@ bool worksBeforeStart(const cluster::Command& given)
         return !client->session;
     const auto isAnyOf = [&given]<class... Kinds>() { return (std::holds_alternative<Kinds>(given) || ...); };
     return cluster::isOfTheClock(given)
-        || isAnyOf.operator()<cluster::command::Tune, SetRule, ElectionsByHand, PinTimeout, Note, AppendStream, AddNode, Heal, HealSame, CutLink, HoldLink>();
+        || isAnyOf.operator()<cluster::command::Tune, SetDataCenters, SetRule, ElectionsByHand, PinTimeout, Note, AppendStream, AddNode, Heal, HealSame, CutLink, HoldLink>();
 }
 
 } // namespace

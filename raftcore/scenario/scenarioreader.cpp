@@ -290,7 +290,7 @@ private:
             most = std::max<std::uint64_t>(most, variant.cluster.nodes);
         for (std::uint64_t k = 1; k <= most; ++k)
             m_nodes.insert(NodeId::numbered(k));
-        meetAdded(cluster::setDataCenters(m_out.cluster.dataCenters));
+        meetAdded(cluster::command::SetDataCenters{m_out.cluster.dataCenters});
         for (const cluster::Planned& planned : m_out.cluster.schedule)
             meetAdded(planned.command);
     }
@@ -298,8 +298,8 @@ private:
     {
         if (const auto* add = std::get_if<cluster::command::AddNode>(&command))
             m_nodes.insert(cluster::nameOfNew(add->node, m_nodes));
-        if (const trace::DataCenters* centers = cluster::dataCentersSetBy(command)) {
-            for (const NodeId& name : centers->names())
+        if (const auto* set = std::get_if<cluster::command::SetDataCenters>(&command)) {
+            for (const NodeId& name : set->centers.names())
                 m_names.insert(name);
         }
     }

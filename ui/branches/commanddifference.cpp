@@ -27,8 +27,7 @@ using Instants = std::map<raft::Time, std::array<QStringList, 2>>;
 bool changesSettings(const raft::cluster::Command& given)
 {
     return std::holds_alternative<raft::cluster::command::SetRule>(given)
-        || (std::holds_alternative<raft::cluster::command::Tune>(given)
-            && dataCentersSetBy(given) == nullptr);
+        || std::holds_alternative<raft::cluster::command::Tune>(given);
 }
 
 // For a command that injects a fault, describe the fault: it names the node that was hit.

@@ -130,7 +130,7 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
     if (const picture::FrameShape* frame = frameToEnter(gesture, event->position())) {
         raft::trace::DataCenters centers = m_session.state().dataCenters;
         centers.move(m_gestureNode, frame->label.name);
-        m_session.submit(raft::cluster::setDataCenters(std::move(centers)));
+        m_session.submit(raft::cluster::command::SetDataCenters{std::move(centers)});
     } else if (gesture == Gesture::Link)
         finishLink(event->position());
     else if (gesture == Gesture::PressedRing)

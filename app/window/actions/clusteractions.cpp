@@ -59,7 +59,7 @@ void chooseDataCenters(const WindowContext& context)
     if (dialog.exec() != QDialog::Accepted || dialog.dataCenters() == shown)
         return;
     context.picture.knownPlaces().forgetGroups(session.header().nodes);
-    session.submit(raft::cluster::setDataCenters(dialog.dataCenters()));
+    session.submit(command::SetDataCenters{dialog.dataCenters()});
 }
 
 } // namespace
@@ -102,7 +102,7 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
     menu.action("cluster.dataCenters", "world")
         .words(QT_TRANSLATE_NOOP("app::actions", "Data centers…"), QT_TRANSLATE_NOOP("app::actions", "Puts the nodes into data centers, and sets the delays between them."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_3)})
-        .unless(needsSupport(session, raft::cluster::setDataCenters({})))
+        .unless(needsSupport(session, command::SetDataCenters{}))
         .does([&context] { chooseDataCenters(context); });
     menu.action("cluster.open", "folder-open")
         .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens a saved run, recordings, other programs' logs, a lesson, an exercise or a submission."))

@@ -96,7 +96,8 @@ void Actions::takeCommand(const CommandGiven& given, const Event& event)
     if (!read)
         return;
     // What is set at the first instant is how the cluster was built, and no change.
-    const bool changesSettings = isAnyOf<command::Tune, command::SetRule, command::ElectionsByHand>(*read)
+    const bool changesSettings =
+        isAnyOf<command::Tune, command::SetRule, command::ElectionsByHand, command::SetDataCenters>(*read)
         && event.t != m_all.front().from;
     if (changesSettings
         || isAnyOf<command::Transfer, command::TimeOutNode, command::AddNode, command::ChangeMembers,

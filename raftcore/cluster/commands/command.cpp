@@ -10,17 +10,6 @@ namespace raft::cluster {
 
 RAFT_SEALED_VARIANT_MEMBERS_WITH(Command, action = other.action)
 
-Command setDataCenters(trace::DataCenters centers)
-{
-    return command::Tune{{}, {}, {"dataCenters"}, std::move(centers)};
-}
-
-const trace::DataCenters* dataCentersSetBy(const Command& command)
-{
-    const auto* tune = std::get_if<command::Tune>(&command);
-    return tune != nullptr && tune->dataCenters ? &*tune->dataCenters : nullptr;
-}
-
 std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t number)
 {
     // "kill followers" is recorded once for each follower, and a forced recovery is followed by its wipes.

@@ -123,7 +123,6 @@ struct Tune {                           // timers and limits
     RaftTuning tuning;
     NodeId node{};                      // empty = all nodes
     std::vector<std::string> only{};    // the fields to set, as RaftTuning::fields() names them; empty = all
-    std::optional<trace::DataCenters> dataCenters{}; // see setDataCenters()
 };
 struct SetRule {
     Rule rule = Rule::NoOpAtTermStart;
@@ -134,6 +133,7 @@ struct SetRule {
 // While it is on, no election timer expires, except by TimeOutNode. All other timers run. It is not a fault, so
 // HealAll leaves it on. When it is turned off, every election timer starts from the beginning.
 struct ElectionsByHand { bool on = true; };
+struct SetDataCenters { trace::DataCenters centers; }; // They replace the present ones.
 struct Note { std::string text; };
 
 // A move of Break it (docs/reference/break-it.md): one thing happens at one node, and packets to all but `reaches` are lost.
@@ -173,7 +173,7 @@ struct Command : std::variant<
     command::ChangeMembers, command::AbortChange, command::Transfer, command::AbortTransfer,
     command::TakeSnapshot, command::ForgetLeader, command::Tune, command::SetRule,
     command::Note, command::SetRate, command::Pause, command::Resume, command::Step, command::ForceRecovery,
-    command::ElectionsByHand, command::Move> {
+    command::ElectionsByHand, command::Move, command::SetDataCenters> {
     RAFT_SEALED_VARIANT(Command)
     // Not compared; said aloud, because Qt's metatypes ask whether they could be.
     friend bool operator==(const Command&, const Command&) = delete;
@@ -183,10 +183,6 @@ struct Command : std::variant<
     // and undone as a whole. A command with 0 is an action by itself.
     std::uint64_t action = 0;
 };
-
-// The command that replaces the cluster's data centers. It is a Tune that sets no timer or limit.
-Command setDataCenters(trace::DataCenters centers);
-const trace::DataCenters* dataCentersSetBy(const Command& command); // null for any other command
 
 // Gives the commands that number, unless they are sure to be recorded as a single command.
 std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t number);

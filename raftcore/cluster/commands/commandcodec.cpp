@@ -55,8 +55,8 @@ void writeCommand(trace::JsonOut& out, Command given)
         };
         std::visit(write, shape.fields[k].pointer);
     }
-    if (const trace::DataCenters* centers = dataCentersSetBy(given))
-        trace::writeDataCenters(out, *centers);
+    if (const auto* set = std::get_if<command::SetDataCenters>(&given))
+        trace::writeDataCenters(out, set->centers);
     if (given.action != 0)
         out.member("action", given.action);
 }
@@ -179,7 +179,7 @@ Result<Command> dataCentersFromJson(const JsonLines& lines, const Json& object, 
         read = trace::readDataCenters(lines, object, centers);
     if (!read)
         return read.error();
-    Command command = setDataCenters(std::move(centers));
+    Command command = command::SetDataCenters{std::move(centers)};
     command.action = action;
     return command;
 }
@@ -188,7 +188,7 @@ bool isFaultVerb(const Verb& verb) { return verb.option.name != nullptr && verb.
 
 std::string unknownCommand(const std::string& word)
 {
-    std::vector<std::string> words{std::string(trace::DataCenters::word)};
+    std::vector<std::string> words;
     for (const Command& blank : blankCommands())
         words.emplace_back(wordOf(blank));
     for (const Verb& verb : verbsAndVariants()) {
@@ -234,7 +234,7 @@ std::string_view wordOf(const Command& command)
             all.push_back(shapeOf(blank).word);
         return all;
     }();
-    return dataCentersSetBy(command) != nullptr ? trace::DataCenters::word : words[command.index()];
+    return words[command.index()];
 }
 
 std::string toJson(const Command& command)

@@ -78,10 +78,10 @@ CommandShape describe(command::TakeSnapshot& c) { return {"snapshot", 1, {{"node
 CommandShape describe(command::ForgetLeader& c) { return {"forget-leader", 1, {{"node", &c.node}}}; }
 CommandShape describe(command::Tune& c)
 {
-    if (c.dataCenters)
-        return {trace::DataCenters::word};
     return {"tune", 1, {{"tuning", &c.tuning}, {"node", &c.node}, {"only", &c.only}}};
 }
+// Its members are those of a recording's header, so the codec reads and writes them as the trace does.
+CommandShape describe(command::SetDataCenters&) { return {trace::DataCenters::word}; }
 CommandShape describe(command::SetRule& c)
 {
     return {"rule", 2, {{"rule", &c.rule}, {"on", &c.on}, {"node", &c.node}, {"ruleSet", &c.ruleSet}}};

@@ -204,7 +204,8 @@ Result<Ok> LiveEngine::carryOut(const Command& command)
 bool LiveEngine::isKept(const Command& command)
 {
     return std::holds_alternative<command::Tune>(command) || std::holds_alternative<command::SetRule>(command)
-        || std::holds_alternative<command::ChangeMembers>(command) || std::holds_alternative<command::ElectionsByHand>(command);
+        || std::holds_alternative<command::ChangeMembers>(command) || std::holds_alternative<command::ElectionsByHand>(command)
+        || std::holds_alternative<command::SetDataCenters>(command);
 }
 
 void LiveEngine::noteDisks()

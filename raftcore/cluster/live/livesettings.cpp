@@ -61,7 +61,7 @@ void keepElectionsByHand(bool on, QJsonObject& settings)
 
 void keepDataCenters(const trace::DataCenters& centers, QJsonObject& settings)
 {
-    const QJsonDocument written = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(setDataCenters(centers))));
+    const QJsonDocument written = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(command::SetDataCenters{centers})));
     forEachField(centers, [&](std::string_view name, const auto& list) {
         settings.insert(textOf(name), list.empty() ? QJsonValue(QJsonValue::Undefined) : written[textOf(name)]);
     });

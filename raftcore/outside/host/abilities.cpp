@@ -71,8 +71,7 @@ QString Program::unsupported(const Options& options, const cluster::Command& com
         return whyNoRestart(options);
     if (holdsAny<ResumeNode>(command))
         return whyNoPause(options);
-    if (holdsAny<Heal, HealSame, HealAll, CutLink, HoldLink, Note, GiveUp>(command)
-        || cluster::dataCentersSetBy(command) != nullptr)
+    if (holdsAny<Heal, HealSame, HealAll, CutLink, HoldLink, Note, GiveUp, SetDataCenters>(command))
         return {};
     if (holdsAny<ReplayPacket>(command))
         return whyNot(options, trace::PacketDeed::Duplicate);

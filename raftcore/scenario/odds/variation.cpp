@@ -78,7 +78,7 @@ std::vector<const cluster::Command*> commandsOf(const Incident& incident)
 
 bool sets(const cluster::command::Tune& tune, std::string_view field)
 {
-    return !tune.dataCenters && (tune.only.empty() || std::ranges::count(tune.only, field) > 0);
+    return tune.only.empty() || std::ranges::count(tune.only, field) > 0;
 }
 
 // If the command gives the varied setting another value, this is its node, which is empty for all nodes.

@@ -38,7 +38,7 @@ private Q_SLOTS:
     void everyFaultAndCommandHasOneVerb()
     {
         using namespace raft::cluster;
-        QSet<const Verb*> used{&verbOf(setDataCenters({}))};
+        QSet<const Verb*> used;
         for (const Command& each : blankCommands())
             used << &verbOf(each);
         for (const Fault& each : blankFaults())

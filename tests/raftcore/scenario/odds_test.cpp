@@ -133,7 +133,7 @@ std::pair<Run, Time> randomIncident(std::uint64_t seed)
         command::Inflict{fault::Loss{{}, {}, 30'000}},
         command::Inflict{fault::SlowDisk{s3, 40ms}},
         command::Inflict{fault::Delay{{}, {s4}, 45ms, 5ms}},
-        setDataCenters({{{NodeId("east"), {s1, s2}}, {NodeId("west"), {s3, s4, s5}}}, {{30ms}}}),
+        command::SetDataCenters{{{{NodeId("east"), {s1, s2}}, {NodeId("west"), {s3, s4, s5}}}, {{30ms}}}},
         command::Tune{{400ms, 800ms}, s3},
         command::ChangeMembers{{s1, s2, s3, s4}, {s5}}};
     run.at(500ms, backgrounds.at(static_cast<std::size_t>(below(backgrounds.size()))));

@@ -99,7 +99,7 @@ private Q_SLOTS:
             c::RetryRequest{"bob", 3, s2}, c::AddNode{}, c::ChangeMembers{{s1, s2}, {}, false}, c::AbortChange{}, c::Transfer{}, c::AbortTransfer{},
             c::TakeSnapshot{s1}, c::ForgetLeader{s1}, c::Tune{}, c::SetRule{Rule::PreVote, false}, c::Note{"here"}, c::SetRate{0.5}, c::Pause{}, c::Resume{},
             c::PinTimeout{s1, Duration(5)}, c::PinTimeout{s1, Duration(5), true}, c::ElectionsByHand{}, c::ElectionsByHand{false}, c::GiveUp{"bob", 3}, c::ReplayPacket{9, 1},
-            c::Step{c::Step::Until::Leader}};
+            c::Step{c::Step::Until::Leader}, c::SetDataCenters{{{{NodeId("east"), {s1}}, {NodeId("west"), {s2}}}, {{Duration(30'000)}}}}};
         std::vector<cluster::Planned> schedule;
         for (const cluster::Command& command : commands)
             schedule.push_back({Time(1'500), command, schedule.size(), schedule.size() % 2 == 1});

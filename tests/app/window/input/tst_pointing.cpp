@@ -91,9 +91,9 @@ private Q_SLOTS:
         QVERIFY(m_lab->start());
         m_view = m_lab->window.findChild<ui::ClusterView*>();
         m_panel = m_lab->showPanel("faults");
-        m_lab->window.session().submit(raft::cluster::setDataCenters(
+        m_lab->window.session().submit(raft::cluster::command::SetDataCenters{
             ui::sharedOut({{{NodeId("east")}, {NodeId("US-west-2")}, {NodeId("north")}}, {{15ms}}},
-                          raft::cluster::numberedNodes(5))));
+                          raft::cluster::numberedNodes(5))});
         settle();
     }
 

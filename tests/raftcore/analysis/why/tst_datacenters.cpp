@@ -63,7 +63,7 @@ private Q_SLOTS:
         QCOMPARE(fromS1(), (std::vector<Duration>{1ms, 15ms, 25ms}));
         DataCenters moved = lab->core().dataCenters();
         moved.move(s5, NodeId("east"));
-        QVERIFY(lab->give(cluster::setDataCenters(moved)));
+        QVERIFY(lab->give(command::SetDataCenters{moved}));
         QCOMPARE(fromS1(), (std::vector<Duration>{1ms, 15ms, 1ms}));
         QVERIFY(!lab->give(command::KillNode{NodeId("north")}));
         QVERIFY(!lab->give(command::AddNode{NodeId("east")}));
@@ -105,7 +105,7 @@ private Q_SLOTS:
                 const auto lab = threeSites(fault.arg(name) + ",for=200ms,every=400ms@500ms");
                 DataCenters fewer = lab->core().dataCenters();
                 fewer.move(s5, NodeId("east"));
-                QVERIFY(lab->give(cluster::setDataCenters(fewer)));
+                QVERIFY(lab->give(command::SetDataCenters{fewer}));
                 lab->runUntil(1400ms);
                 QCOMPARE(endOf(lab->trace()).repeating.empty(), name == "NORTH");
                 QCOMPARE(endOf(lab->trace()).faults.empty(), name == "NORTH");
@@ -120,7 +120,7 @@ private Q_SLOTS:
         changed.move(s4, NodeId("north"));
         changed.all.back().label = "São \"Paulo\"";
         changed.delays.back().delay = 12'345us;
-        QVERIFY(lab->give(cluster::setDataCenters(changed)));
+        QVERIFY(lab->give(command::SetDataCenters{changed}));
         lab->runUntil(2s);
 
         const QTemporaryDir folder;
@@ -153,7 +153,7 @@ private Q_SLOTS:
             options.dataCenters = {};
             if (start == 1) {
                 expected.move(s1, NodeId("north"));
-                (*live)->submit(cluster::setDataCenters(expected));
+                (*live)->submit(command::SetDataCenters{expected});
                 (*live)->waitForCommands();
             }
         }
