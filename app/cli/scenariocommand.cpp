@@ -285,13 +285,6 @@ QStringList meant(const QStringList& words)
     return names;
 }
 
-// Scripts may pass the options of `scenario run` to `list` and `check` too.
-void ignoreRunOptions(app::CommandLine& line)
-{
-    for (const app::Option& option : app::optionsOf(scenarioRunUsage()))
-        line.addOption(QCommandLineOption(option.name, QString(), option.value));
-}
-
 bool readScenarioLine(app::CommandLine& line, const QStringList& arguments, bool needsNames)
 {
     if (const auto read = line.read(arguments); !read)
@@ -355,7 +348,6 @@ Usage scenarioRunUsage()
 int runScenarioList(const QStringList& arguments)
 {
     app::CommandLine line(scenarioListUsage());
-    ignoreRunOptions(line);
     if (!readScenarioLine(line, arguments, false))
         return 2;
     return list(line.isSet(QStringLiteral("exercises")) ? raft::scenario::shippedExercises() : raft::scenario::shipped());
@@ -364,7 +356,6 @@ int runScenarioList(const QStringList& arguments)
 int runScenarioCheck(const QStringList& arguments)
 {
     app::CommandLine line(scenarioCheckUsage());
-    ignoreRunOptions(line);
     return readScenarioLine(line, arguments, true) ? check(line.words(), line.isSet(QStringLiteral("shortcuts"))) : 2;
 }
 

@@ -111,6 +111,13 @@ class HelpTest(unittest.TestCase):
         self.assertTrue(cli("trace --json stats check").stdout.startswith("{"))
         self.assertEqual(cli("scenario --variant standard run 1").returncode, 0)
 
+    def test_only_scenario_run_takes_its_options(self):
+        for arguments in ["scenario list --json", "scenario check 1 --junit report.xml"]:
+            with self.subTest(arguments):
+                run = cli(arguments)
+                self.assertEqual(run.returncode, 2)
+                self.assertIn("Unknown option", run.stderr)
+
     def test_a_follower_that_cannot_exist_is_an_invalid_argument(self):
         self.assertEqual(cli("lab --for 2s --kill follower-9@1s").returncode, 2)
         self.assertEqual(cli("lab --for 2s --nodes 10 --kill follower-9@1s").returncode, 0)
