@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/fold.h"
 #include "raftcore/trace/foldlogs.h"
-#include "raftcore/trace/import/importer.h"
 #include "raftcore/trace/jsontext.h"
+#include "raftcore/trace/known.h"
 
 #include <algorithm>
 

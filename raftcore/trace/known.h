@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <initializer_list>
+#include <string_view>
 
 namespace raft::trace {
 
@@ -29,6 +30,9 @@ enum class Known : std::uint8_t {
     Applies,      // what each node of a lab sends on applyCh, and its calls of Start() and Snapshot()
     Persister,    // what each node of a lab persists and reads back
 };
+
+// The id of the disk of a node whose writes the trace does not record.
+constexpr std::string_view unknownDisk = "unknown";
 
 class KnownFacts {
 public:

@@ -5,7 +5,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/consensus/rulebook.h"
-#include "raftcore/trace/import/importer.h"
+#include "raftcore/trace/known.h"
 #include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/frames.h"

@@ -4,5 +4,3 @@ raftarium_library(raftcore_import COLD
     addresses.cpp claims.cpp dialects.cpp etcd.cpp events.cpp grammar.cpp hashicorp.cpp layout.cpp log.cpp messages.cpp names.cpp
     patterns.cpp preview.cpp runs.cpp sentences.cpp shape.cpp shiviz.cpp stepdowns.cpp times.cpp
   LINK raftcore_observe raftcore_trace Qt6::Core)
-# Programs that link raftcore_trace can call the functions of importer.h.
-target_link_libraries(raftcore_trace INTERFACE $<BUILD_INTERFACE:$<LINK_ONLY:raftcore_import>>)

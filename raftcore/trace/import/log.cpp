@@ -3,10 +3,8 @@
 
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
-#include "raftcore/files/reservation.h"
 #include "raftcore/trace/export/wording.h"
 #include "raftcore/trace/import/addresses.h"
-#include "raftcore/trace/import/importer.h"
 
 #include <QDir>
 
@@ -305,18 +303,6 @@ private:
     double m_done = 0;
 };
 
-Result<Imported> importAs(const char* format, const std::string& path, const std::string& to)
-{
-    const auto input = files::Reservation::forInput(path);
-    const auto log = readLog({path}, {format});
-    if (!log || log->problem)
-        return log ? *log->problem : log.error();
-    const auto events = saveRun(*log, log->runs.front(), to);
-    if (!events)
-        return events.error();
-    return Imported{*events, log->skipped, log->shortened};
-}
-
 } // namespace
 
 QRegularExpression expression(const std::string& pattern)
@@ -420,17 +406,3 @@ Result<Log> readLog(const std::vector<std::string>& paths, const Options& option
 }
 
 } // namespace raft::trace::logs
-
-namespace raft::trace {
-
-Result<Imported> importDslogs(const std::string& path, const std::string& to)
-{
-    return logs::importAs("dslogs", path, to);
-}
-
-Result<Imported> importShiviz(const std::string& path, const std::string& to)
-{
-    return logs::importAs("shiviz", path, to);
-}
-
-} // namespace raft::trace

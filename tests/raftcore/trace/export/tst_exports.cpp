@@ -7,7 +7,7 @@
 #include "raftcore/analysis/export/formats.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
-#include "raftcore/trace/import/importer.h"
+#include "raftcore/trace/import/log.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
@@ -662,7 +662,12 @@ private:
     trace::LoadedTrace importFrom(const QString& format, const QString& path)
     {
         const std::string to = m_directory.filePath(QStringLiteral("back.raftlog")).toStdString();
-        const auto done = format == QLatin1String("dslogs") ? trace::importDslogs(path.toStdString(), to) : trace::importShiviz(path.toStdString(), to);
+        const auto done = [&]() -> Result<std::uint64_t> {
+            const auto log = trace::logs::readLog({path.toStdString()}, {format.toStdString()});
+            if (!log || log->problem)
+                return log ? *log->problem : log.error();
+            return trace::logs::saveRun(*log, log->runs.front(), to);
+        }();
         m_reason = done ? QString() : QString::fromStdString(done.error().message);
         auto loaded = done ? trace::loadFile(to) : Result<trace::LoadedTrace>(trace::LoadedTrace{});
         if (!loaded)
