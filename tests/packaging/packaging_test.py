@@ -4,6 +4,7 @@
 usage: packaging_test.py BUILD_DIRECTORY [TEST ...]
 """
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -16,6 +17,17 @@ BUILD = Path(sys.argv.pop(1)).resolve()
 
 def without(*packages):
     return [f"-DCMAKE_DISABLE_FIND_PACKAGE_{package}=ON" for package in packages]
+
+
+def public_headers():
+    """Yields each target and header of the manual's table. A name without a folder is beside the one before it."""
+    manual = (SOURCE / "docs/reference/embedding.md").read_text(encoding="utf-8")
+    # | `Raftarium::node` | Qt Base | `node/client.h`, `clientsession.h` |
+    for target, cells in re.findall(r"(?m)^\| `(Raftarium::\w+)`(.*)", manual):
+        folder = ""
+        for own_folder, name in re.findall(r"`([\w/]+/)?(\w+\.h)`", cells):
+            folder = own_folder or folder
+            yield target, f"raftcore/{folder}{name}"
 
 
 class Case(unittest.TestCase):
@@ -57,6 +69,30 @@ class Library(Case):
         for library in elsewhere:
             self.assertIn(str(library), self.call("ninja", "-C", "build", "-t", "commands", "first"))
         self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}", "-DCOMPONENTS=consensus", has_qt=False)
+
+    def test_the_installed_headers_are_those_that_the_public_ones_need(self):
+        prefix = self.place / "prefix"
+        self.call("cmake", "--install", BUILD, "--prefix", prefix, "--component", "libraftarium-dev")
+        project = ["cmake_minimum_required(VERSION 3.25)", "project(Headers CXX)", "find_package(Raftarium REQUIRED)"]
+        for number, (target, header) in enumerate(public_headers()):
+            (self.place / f"{number}.cpp").write_text(f'#include "{header}"\n')
+            project += [f"add_library(only{number} OBJECT {number}.cpp)",
+                        f"target_link_libraries(only{number} PRIVATE {target})"]
+        (self.place / "CMakeLists.txt").write_text("\n".join(project))
+        self.call("cmake", "-GNinja", "-S.", "-Bbuild", f"-DCMAKE_PREFIX_PATH={prefix}")
+        self.call("cmake", "--build", "build", "--parallel", "2")
+        compiled = self.call("ninja", "-C", "build", "-t", "deps")
+        needed = set(re.findall(r"/include/raftarium/(raftcore/\S+)", compiled))
+        include = prefix / "include/raftarium"
+        installed = {file.relative_to(include).as_posix() for file in include.rglob("*") if file.is_file()}
+        self.assertIn("raftcore/node/client.h", installed)
+        self.assertEqual(installed, needed)
+
+        shown = [SOURCE / "README.md", *SOURCE.glob("docs/*.md"), *SOURCE.glob("docs/reference/*.md"),
+                 *SOURCE.glob("resources/examples/embedding/*.cpp")]
+        for file in shown:
+            included = re.findall(r'#include "(raftcore/.+?)"', file.read_text(encoding="utf-8"))
+            self.assertEqual(set(included) - installed, set(), file)
 
     def test_a_subproject_leaves_its_parent_alone(self):
         launcher = f"-DCMAKE_CXX_COMPILER_LAUNCHER={sys.executable};{SOURCE}/tests/packaging/reuse_objects.py;{BUILD}"
