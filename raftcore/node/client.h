@@ -117,7 +117,10 @@ public:
     void send(Request<T> request, QObject* context, std::function<void(Response<T>)> done)
     {
         auto arrived = std::make_shared<std::optional<Response<T>>>();
-        auto delivery = NodeChannel::callWhenReleased(context, [arrived, done = std::move(done)] { done(std::move(**arrived)); });
+        auto delivery = NodeChannel::callWhenReleased(context, [arrived, done = std::move(done)] {
+            if (*arrived) // It is not if the serializer has thrown.
+                done(std::move(**arrived));
+        });
         sendAndDecode(std::move(request), [arrived, held = std::make_shared<std::shared_ptr<void>>(std::move(delivery))](Response<T> response) {
             *arrived = std::move(response);
             held->reset();
