@@ -431,10 +431,6 @@
         <translation>Datagramm von %1 abgewiesen (%2: %3).</translation>
     </message>
     <message>
-        <source>Give all members the same key.</source>
-        <translation>Geben Sie allen Mitgliedern denselben Schlüssel.</translation>
-    </message>
-    <message>
         <source>The sender has this node&apos;s address for another member.</source>
         <translation>Der Absender hat die Adresse dieses Knotens für ein anderes Mitglied eingetragen.</translation>
     </message>
@@ -631,10 +627,6 @@
         <translation>Die Datei dieses Knotens passt nicht zu dem Cluster, den %1 führt, und enthält keine Daten. Verschieben Sie die Dateien des Knotens und starten Sie ihn mit lostFile.</translation>
     </message>
     <message>
-        <source>its state is larger than 1 GiB</source>
-        <translation>ihr Zustand ist größer als 1 GiB</translation>
-    </message>
-    <message>
         <source>Rejected %1, because this node cannot prove that their two logs belong together. One of the two has been away for very many terms, or was left out of a restore.</source>
         <translation>%1 wurde abgewiesen, weil dieser Knoten nicht beweisen kann, dass ihre beiden Logs zusammengehören. Einer der beiden war sehr viele Terms lang fort oder wurde bei einer Wiederherstellung ausgelassen.</translation>
     </message>
@@ -679,10 +671,6 @@
         <translation>Warnung: Die Quelle dieser Wiederherstellung stammt aus einem Cluster namens %1. Prüfen Sie, ob er dieselbe Zustandsmaschine verwendet hat.</translation>
     </message>
     <message>
-        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file.</source>
-        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil seine Datei kein anderes stimmberechtigtes Mitglied nennt. Wenn später Mitglieder hinzugekommen sind, starten Sie diese. Beenden Sie andernfalls diesen Knoten, und stellen Sie aus seiner Datei einen neuen Cluster her.</translation>
-    </message>
-    <message>
         <source>The node&apos;s file is of a restored cluster, whose only founder is %1. List no other member in its options, and add the others once it runs.</source>
         <translation>Die Datei des Knotens gehört zu einem wiederhergestellten Cluster, dessen einziges Gründungsmitglied %1 ist. Nennen Sie in seinen Optionen kein anderes Mitglied, und fügen Sie die anderen hinzu, sobald er läuft.</translation>
     </message>
@@ -691,20 +679,12 @@
         <translation>Wenn kein anderes Mitglied die Daten hat, stellen Sie stattdessen aus diesen Dateien oder aus einer Sicherung einen neuen Cluster her.</translation>
     </message>
     <message>
-        <source>Warning: the source of this restore may lack writes, because its -wal or .witness file is missing or damaged.</source>
-        <translation>Warnung: In der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen, weil ihre -wal- oder .witness-Datei fehlt oder beschädigt ist.</translation>
-    </message>
-    <message>
         <source>There is no leader that this node accepts, and these running members have another history or belong to another cluster: %1. If they serve without this node, read their logs first. Otherwise start the remaining members. If that does not help, choose whose data to keep, stop all nodes, and restore a new cluster from the file of a node that has that data.</source>
         <translation>Es gibt keinen Leader, den dieser Knoten anerkennt, und diese laufenden Mitglieder haben eine andere Vorgeschichte oder gehören zu einem anderen Cluster: %1. Wenn sie ohne diesen Knoten arbeiten, lesen Sie zuerst ihre Meldungen. Starten Sie andernfalls die übrigen Mitglieder. Wenn das nicht hilft, entscheiden Sie, wessen Daten bleiben sollen, beenden Sie alle Knoten, und stellen Sie aus der Datei eines Knotens mit diesen Daten einen neuen Cluster her.</translation>
     </message>
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>Auch später hinzugefügte Mitglieder können neuere Schreibvorgänge haben, und dieser Knoten kennt sie möglicherweise nicht.</translation>
-    </message>
-    <message>
-        <source>Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or had not joined it yet. If a member&apos;s file is left, restore that one instead.</source>
-        <translation>Warnung: Der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen, weil %1 aus seinem Cluster entfernt wurde oder ihm noch nicht beigetreten war. Wenn die Datei eines Mitglieds übrig ist, nehmen Sie stattdessen diese.</translation>
     </message>
     <message>
         <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
@@ -727,48 +707,8 @@
         <translation>maxLogBytes muss zwischen 1 Byte und 512 MiB liegen.</translation>
     </message>
     <message>
-        <source>The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until then, this node takes no snapshots.</source>
-        <translation>Der Cluster ist noch kein reines Log, weil auf %1 eine ältere Version läuft. Aktualisieren Sie dieses Mitglied. Bis dahin erstellt dieser Knoten keine Snapshots.</translation>
-    </message>
-    <message>
-        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
-        <translation>Der Cluster ist noch kein reines Log, weil sein Speicher Schlüssel enthält, etwa %1. Löschen Sie sie mit del, oder starten Sie diesen Knoten ohne plainLog. Bis dahin erstellt er keine Snapshots.</translation>
-    </message>
-    <message>
-        <source>it is of a plain log, or has kept entries, so it takes no state machine; restore it without the option stateMachine</source>
-        <translation>sie gehört zu einem reinen Log oder enthält aufbewahrte Einträge und verträgt daher keine Zustandsmaschine; stellen Sie sie ohne die Option stateMachine wieder her</translation>
-    </message>
-    <message>
-        <source>its snapshot is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
-        <translation>ihr Snapshot stammt von einer anderen Zustandsmaschine; stellen Sie sie mit der stateMachine ihres Clusters wieder her, oder ohne, falls er keine hatte</translation>
-    </message>
-    <message>
         <source>its store has keys, such as %1, which a plain log would discard; restore it without plainLog, and delete them first</source>
         <translation>ihr Speicher enthält Schlüssel, etwa %1, die ein reines Log verwerfen würde; stellen Sie sie ohne plainLog wieder her, und löschen Sie zuerst die Schlüssel</translation>
-    </message>
-    <message>
-        <source>Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value commands are lost here. This node keeps its entries before %2.</source>
-        <translation>Warnung: Der Snapshot von %1 enthält keinen der Einträge %2 bis %3. Alle, die keine Schlüssel-Wert-Befehle waren, sind hier verloren. Dieser Knoten behält seine Einträge vor %2.</translation>
-    </message>
-    <message>
-        <source>%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.</source>
-        <translation>Auf %1 läuft Version 0.7.0 oder älter, die keine Einträge aufbewahrt. Aktualisieren Sie dieses Mitglied.</translation>
-    </message>
-    <message>
-        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
-        <translation>Dieser Knoten lehnt den Snapshot von %1 ab, weil darin Einträge fehlen, die aufbewahrt werden müssen. Er bleibt im Rückstand, bis ein anderes Mitglied Leader ist. Falls %1 mit der Option stateMachine lief, starten Sie dieses Mitglied ohne sie, mit einer neuen Datei und lostFile.</translation>
-    </message>
-    <message>
-        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most voters agree, this node takes no snapshots.</source>
-        <translation>%1 hat die Option stateMachine, %2 aber nicht. Geben Sie allen Mitgliedern dieselbe. Bis die Mehrheit der Stimmberechtigten übereinstimmt, erstellt dieser Knoten keine Snapshots.</translation>
-    </message>
-    <message>
-        <source>This cluster holds both key-value commands and other entries. Snapshots keep the other entries, and discard the commands, even one such as &quot;get milk&quot;. If the cluster is meant to be a log, set the option plainLog.</source>
-        <translation>Dieser Cluster enthält sowohl Schlüssel-Wert-Befehle als auch andere Einträge. Snapshots bewahren die anderen Einträge auf und verwerfen die Befehle, auch einen wie „get milk“. Wenn der Cluster ein Log sein soll, setzen Sie die Option plainLog.</translation>
-    </message>
-    <message>
-        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog. Until then, it takes no snapshots.</source>
-        <translation>Der Cluster ist noch kein reines Log, weil %1 die Option stateMachine hat. Entfernen Sie dort diese Option, oder starten Sie diesen Knoten ohne plainLog. Bis dahin erstellt er keine Snapshots.</translation>
     </message>
     <message>
         <source>This node has the option stateMachine, but its cluster has none, and keeps entries that this node would discard. Start it without stateMachine.</source>
@@ -781,6 +721,70 @@
     <message>
         <source>This node lacks the option stateMachine, which its cluster has. Start it with the cluster&apos;s stateMachine.</source>
         <translation>Diesem Knoten fehlt die Option stateMachine, die sein Cluster hat. Starten Sie ihn mit der stateMachine des Clusters.</translation>
+    </message>
+    <message>
+        <source>it is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
+        <translation>sie stammt von einer anderen Zustandsmaschine; stellen Sie sie mit der stateMachine ihres Clusters wieder her, oder ohne, falls er keine hatte</translation>
+    </message>
+    <message>
+        <source>it is of a plain log, which takes no state machine; restore it without the option stateMachine</source>
+        <translation>sie gehört zu einem reinen Log, das keine Zustandsmaschine verträgt; stellen Sie sie ohne die Option stateMachine wieder her</translation>
+    </message>
+    <message>
+        <source>Give all members the same key. Members without one must all run under one user, and be of release 0.10.0 or later.</source>
+        <translation>Geben Sie allen Mitgliedern denselben Schlüssel. Mitglieder ohne Schlüssel müssen alle unter demselben Benutzer und mit Version 0.10.0 oder neuer laufen.</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because it runs a release before 0.9.0. Stop all members, upgrade them, and start them again.</source>
+        <translation>%1 unter %2 wurde abgewiesen, weil dort eine Version vor 0.9.0 läuft. Beenden Sie alle Mitglieder, aktualisieren Sie sie, und starten Sie sie wieder.</translation>
+    </message>
+    <message>
+        <source>Warning: the snapshot of %1 has none of the entries %2 to %3, because an earlier release has discarded them. This node keeps its entries before %2.</source>
+        <translation>Warnung: Der Snapshot von %1 enthält keinen der Einträge %2 bis %3, weil eine ältere Version sie verworfen hat. Dieser Knoten behält seine Einträge vor %2.</translation>
+    </message>
+    <message>
+        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If only %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
+        <translation>Dieser Knoten lehnt den Snapshot von %1 ab, weil darin Einträge fehlen, die aufbewahrt werden müssen. Er bleibt im Rückstand, bis ein anderes Mitglied Leader ist. Falls nur %1 mit der Option stateMachine lief, starten Sie dieses Mitglied ohne sie, mit einer neuen Datei und lostFile.</translation>
+    </message>
+    <message>
+        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until then, this node takes no snapshots.</source>
+        <translation>%1 hat die Option stateMachine, %2 aber nicht. Geben Sie allen Mitgliedern dieselbe. Bis dahin erstellt dieser Knoten keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>This cluster was founded as a key-value store. It keeps every entry, and refuses appends once it is full. It has %1 of %2 bytes. Give all members a stateMachine that returns a KeyValueMachine, or give them plainLog if the cluster is meant to be a log.</source>
+        <translation>Dieser Cluster wurde als Schlüssel-Wert-Speicher gegründet. Er bewahrt jeden Eintrag auf und nimmt keine weiteren an, sobald er voll ist. Er belegt %1 von %2 Bytes. Geben Sie allen Mitgliedern eine stateMachine, die eine KeyValueMachine liefert, oder plainLog, wenn der Cluster ein Log sein soll.</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog.</source>
+        <translation>Der Cluster ist noch kein reines Log, weil %1 die Option stateMachine hat. Entfernen Sie dort diese Option, oder starten Sie diesen Knoten ohne plainLog.</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog.</source>
+        <translation>Der Cluster ist noch kein reines Log, weil sein Speicher Schlüssel enthält, etwa %1. Löschen Sie sie mit del, oder starten Sie diesen Knoten ohne plainLog.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file, with lostFile.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil seine Datei kein anderes stimmberechtigtes Mitglied nennt. Wenn später Mitglieder hinzugekommen sind, starten Sie diese. Beenden Sie andernfalls diesen Knoten, und stellen Sie aus seiner Datei mit lostFile einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>The option file is required: it names the node&apos;s database. With &quot;:memory:&quot;, the node has no database, and loses all entries when it stops.</source>
+        <translation>Die Option file ist erforderlich: Sie nennt die Datenbank des Knotens. Mit &quot;:memory:&quot; hat der Knoten keine Datenbank und verliert beim Beenden alle Einträge.</translation>
+    </message>
+    <message>
+        <source>The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
+        <translation>Die ID, die mit „%1“ beginnt, ist ungültig. Eine ID besteht aus 1 bis 15 druckbaren ASCII-Zeichen, ohne Leerzeichen, Anführungszeichen und Backslashes.</translation>
+    </message>
+    <message>
+        <source>it may lack writes, because %1 was removed from its cluster, or had not caught up; restore another member&apos;s file, or add the option lostFile</source>
+        <translation>ihr können Schreibvorgänge fehlen, weil %1 aus seinem Cluster entfernt wurde oder noch nicht aufgeholt hatte; nehmen Sie die Datei eines anderen Mitglieds, oder geben Sie zusätzlich die Option lostFile an</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or other users have access to it. Delete it, and restart all nodes that use it.</source>
+        <translation>%1 ist beschädigt, oder andere Benutzer haben Zugriff darauf. Löschen Sie die Datei, und starten Sie alle Knoten neu, die sie verwenden.</translation>
+    </message>
+    <message>
+        <source>Without the option key, a node needs a private file for the user&apos;s key. %1 You can also give all members the same key.</source>
+        <translation>Ohne die Option key braucht ein Knoten eine private Datei für den Schlüssel des Benutzers. %1 Sie können auch allen Mitgliedern denselben key geben.</translation>
     </message>
 </context>
 <context>
@@ -14944,10 +14948,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 fehlt, laut %2 hat der Knoten aber hineingeschrieben. %3</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
-        <translation>%1 enthält womöglich nicht die letzten Schreibvorgänge: Die Datei wurde nicht geschlossen, und %2 und %3 fehlen. Falls Sie sie verschoben haben, verschieben Sie auch diese Dateien. %4</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
         <translation>Es wurde nichts geändert. Spielen Sie keine ältere Kopie ein: Der Knoten würde unbemerkt Stimmen und Einträge vergessen. Verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
     </message>
@@ -14976,12 +14976,16 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>sie ist keine Datenbank und möglicherweise komprimiert</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there, together with %3. To restore without it, add the option lostFile.</source>
-        <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 fehlt oder beschädigt ist. Wenn Sie diese Datei haben, legen Sie sie zusammen mit %3 dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
-    </message>
-    <message>
         <source>%1 cannot be opened: Too many open files. Raise the limit with ulimit -n, or run fewer nodes. No acknowledged write was lost.</source>
         <translation>%1 lässt sich nicht öffnen: Zu viele offene Dateien. Erhöhen Sie das Limit mit ulimit -n oder starten Sie weniger Knoten. Bestätigte Daten gingen nicht verloren.</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes: it was not closed, and %3 is missing or damaged. If you moved it, move %2 and %3 too. %4</source>
+        <translation>%1 enthält womöglich nicht die letzten Schreibvorgänge: Die Datei wurde nicht geschlossen, und %3 fehlt oder ist beschädigt. Falls Sie sie verschoben haben, verschieben Sie auch %2 und %3. %4</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 or %3 is missing or damaged. If you have those files, put them there. To restore without them, add the option lostFile.</source>
+        <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 oder %3 fehlt oder beschädigt ist. Wenn Sie diese Dateien haben, legen Sie sie dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
     </message>
 </context>
 <context>

@@ -431,10 +431,6 @@
         <translation>已拒绝来自 %1 的数据报（%2：%3）。</translation>
     </message>
     <message>
-        <source>Give all members the same key.</source>
-        <translation>请让所有成员使用同一个密钥。</translation>
-    </message>
-    <message>
         <source>The sender has this node&apos;s address for another member.</source>
         <translation>发送方把本节点的地址配置给了另一个成员。</translation>
     </message>
@@ -631,10 +627,6 @@
         <translation>本节点的文件与 %1 领导的集群不相符，且不含数据。请移走本节点的文件，再用 lostFile 启动它。</translation>
     </message>
     <message>
-        <source>its state is larger than 1 GiB</source>
-        <translation>其状态大于 1 GiB</translation>
-    </message>
-    <message>
         <source>Rejected %1, because this node cannot prove that their two logs belong together. One of the two has been away for very many terms, or was left out of a restore.</source>
         <translation>已拒绝 %1，因为本节点无法证明双方的日志同属一段历史。其中一方已离开了非常多个任期，或在一次还原中被遗漏。</translation>
     </message>
@@ -679,10 +671,6 @@
         <translation>警告：本次还原的来源属于名为 %1 的集群。请确认它运行的是同一种状态机。</translation>
     </message>
     <message>
-        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file.</source>
-        <translation>本节点无法恢复，因为它的文件中没有其他投票成员。如果后来添加过成员，请启动它们；否则请停止本节点，并从它的文件还原出一个新集群。</translation>
-    </message>
-    <message>
         <source>The node&apos;s file is of a restored cluster, whose only founder is %1. List no other member in its options, and add the others once it runs.</source>
         <translation>该节点的文件属于一个还原出的集群，其唯一的初始成员是 %1。请不要在选项中列出其他成员，等它运行后再添加它们。</translation>
     </message>
@@ -691,20 +679,12 @@
         <translation>如果其他成员都没有这些数据，请改从这些文件或备份还原出一个新集群。</translation>
     </message>
     <message>
-        <source>Warning: the source of this restore may lack writes, because its -wal or .witness file is missing or damaged.</source>
-        <translation>警告：本次还原的来源可能缺少部分写入，因为它的 -wal 或 .witness 文件缺失或已损坏。</translation>
-    </message>
-    <message>
         <source>There is no leader that this node accepts, and these running members have another history or belong to another cluster: %1. If they serve without this node, read their logs first. Otherwise start the remaining members. If that does not help, choose whose data to keep, stop all nodes, and restore a new cluster from the file of a node that has that data.</source>
         <translation>当前没有本节点认可的领导者，且以下运行中的成员有不同的历史或属于另一个集群：%1。如果它们在没有本节点的情况下仍能提供服务，请先查看它们输出的消息；否则请启动其余成员。如果仍无济于事，请决定保留哪一方的数据，停止所有节点，再从持有这些数据的节点的文件还原出一个新集群。</translation>
     </message>
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>后来添加的成员也可能持有更新的写入，而本节点未必知道它们。</translation>
-    </message>
-    <message>
-        <source>Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or had not joined it yet. If a member&apos;s file is left, restore that one instead.</source>
-        <translation>警告：此次还原的来源可能缺少写入，因为 %1 已被移出集群，或当时尚未加入。如果还有成员的文件，请改用该文件还原。</translation>
     </message>
     <message>
         <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
@@ -727,48 +707,8 @@
         <translation>maxLogBytes 必须在 1 字节到 512 MiB 之间。</translation>
     </message>
     <message>
-        <source>The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until then, this node takes no snapshots.</source>
-        <translation>集群尚未成为纯日志，因为 %1 运行的是旧版本。请将其升级。在此之前，本节点不会创建快照。</translation>
-    </message>
-    <message>
-        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
-        <translation>集群尚未成为纯日志，因为其存储中还有键，例如 %1。请用 del 删除这些键，或不带 plainLog 启动本节点。在此之前，本节点不会创建快照。</translation>
-    </message>
-    <message>
-        <source>it is of a plain log, or has kept entries, so it takes no state machine; restore it without the option stateMachine</source>
-        <translation>它属于纯日志或含有保留的条目，因此不能使用状态机；请不带 stateMachine 选项进行恢复</translation>
-    </message>
-    <message>
-        <source>its snapshot is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
-        <translation>其快照来自另一种状态机；请使用其集群的 stateMachine 进行恢复，若该集群没有状态机则不带此选项</translation>
-    </message>
-    <message>
         <source>its store has keys, such as %1, which a plain log would discard; restore it without plainLog, and delete them first</source>
         <translation>其存储中还有键（例如 %1），纯日志会丢弃它们；请不带 plainLog 进行恢复，并先删除这些键</translation>
-    </message>
-    <message>
-        <source>Warning: the snapshot of %1 has none of the entries %2 to %3. Those that were no key-value commands are lost here. This node keeps its entries before %2.</source>
-        <translation>警告：%1 的快照不含条目 %2 至 %3。其中不是键值命令的条目在本节点上已丢失。本节点保留 %2 之前的条目。</translation>
-    </message>
-    <message>
-        <source>%1 runs release 0.7.0 or earlier, which keeps no entries. Upgrade it.</source>
-        <translation>%1 运行的是 0.7.0 或更早的版本，不会保留条目。请将其升级。</translation>
-    </message>
-    <message>
-        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
-        <translation>本节点拒绝 %1 的快照，因为其中缺少必须保留的条目。在其他成员成为领导者之前，本节点会一直落后。如果 %1 曾带 stateMachine 选项运行，请去掉该选项，用新文件和 lostFile 启动它。</translation>
-    </message>
-    <message>
-        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until most voters agree, this node takes no snapshots.</source>
-        <translation>%1 带有 stateMachine 选项，而 %2 没有。请让所有成员使用相同的选项。在多数投票者一致之前，本节点不会创建快照。</translation>
-    </message>
-    <message>
-        <source>This cluster holds both key-value commands and other entries. Snapshots keep the other entries, and discard the commands, even one such as &quot;get milk&quot;. If the cluster is meant to be a log, set the option plainLog.</source>
-        <translation>此集群同时含有键值命令和其他条目。快照会保留其他条目并丢弃命令，即使是“get milk”这样的条目。如果要把集群用作日志，请设置 plainLog 选项。</translation>
-    </message>
-    <message>
-        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog. Until then, it takes no snapshots.</source>
-        <translation>集群尚未成为纯日志，因为 %1 带有 stateMachine 选项。请在该成员上去掉此选项，或不带 plainLog 启动本节点。在此之前，本节点不会创建快照。</translation>
     </message>
     <message>
         <source>This node has the option stateMachine, but its cluster has none, and keeps entries that this node would discard. Start it without stateMachine.</source>
@@ -781,6 +721,70 @@
     <message>
         <source>This node lacks the option stateMachine, which its cluster has. Start it with the cluster&apos;s stateMachine.</source>
         <translation>本节点缺少其集群所带的 stateMachine 选项。请用集群的 stateMachine 启动本节点。</translation>
+    </message>
+    <message>
+        <source>it is of another state machine; restore it with its cluster&apos;s stateMachine, or with none if that had none</source>
+        <translation>它来自另一种状态机；请使用其集群的 stateMachine 进行还原，若该集群没有状态机则不带此选项</translation>
+    </message>
+    <message>
+        <source>it is of a plain log, which takes no state machine; restore it without the option stateMachine</source>
+        <translation>它属于纯日志，不能使用状态机；请不带 stateMachine 选项进行还原</translation>
+    </message>
+    <message>
+        <source>Give all members the same key. Members without one must all run under one user, and be of release 0.10.0 or later.</source>
+        <translation>请让所有成员使用同一个密钥。未设置密钥的成员必须以同一用户运行，且版本不低于 0.10.0。</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because it runs a release before 0.9.0. Stop all members, upgrade them, and start them again.</source>
+        <translation>已拒绝位于 %2 的 %1，因为它运行的版本早于 0.9.0。请停止所有成员，升级后再启动。</translation>
+    </message>
+    <message>
+        <source>Warning: the snapshot of %1 has none of the entries %2 to %3, because an earlier release has discarded them. This node keeps its entries before %2.</source>
+        <translation>警告：%1 的快照不含条目 %2 至 %3，因为旧版本已将其丢弃。本节点保留 %2 之前的条目。</translation>
+    </message>
+    <message>
+        <source>This node refuses the snapshot of %1, which lacks entries that must be kept. It stays behind until another member leads. If only %1 has run with the option stateMachine, start it without that option, with a new file and lostFile.</source>
+        <translation>本节点拒绝 %1 的快照，因为其中缺少必须保留的条目。在其他成员成为领导者之前，本节点会一直落后。如果只有 %1 曾带 stateMachine 选项运行，请去掉该选项，用新文件和 lostFile 启动它。</translation>
+    </message>
+    <message>
+        <source>%1 has the option stateMachine, and %2 does not. Give all members the same one. Until then, this node takes no snapshots.</source>
+        <translation>%1 带有 stateMachine 选项，而 %2 没有。请让所有成员使用相同的选项。在此之前，本节点不会创建快照。</translation>
+    </message>
+    <message>
+        <source>This cluster was founded as a key-value store. It keeps every entry, and refuses appends once it is full. It has %1 of %2 bytes. Give all members a stateMachine that returns a KeyValueMachine, or give them plainLog if the cluster is meant to be a log.</source>
+        <translation>此集群创建时是键值存储。它会保留每个条目，写满后将拒绝追加。目前已用 %1 字节，上限为 %2 字节。请为所有成员设置返回 KeyValueMachine 的 stateMachine；如果要把集群用作日志，请改为设置 plainLog。</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 has the option stateMachine. Remove that option there, or start this node without plainLog.</source>
+        <translation>集群尚未成为纯日志，因为 %1 带有 stateMachine 选项。请在该成员上去掉此选项，或不带 plainLog 启动本节点。</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog.</source>
+        <translation>集群尚未成为纯日志，因为其存储中还有键，例如 %1。请用 del 删除这些键，或不带 plainLog 启动本节点。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file, with lostFile.</source>
+        <translation>本节点无法恢复，因为它的文件中没有其他投票成员。如果后来添加过成员，请启动它们；否则请停止本节点，并带上 lostFile 从它的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>The option file is required: it names the node&apos;s database. With &quot;:memory:&quot;, the node has no database, and loses all entries when it stops.</source>
+        <translation>必须设置 file 选项，用它指定节点的数据库。若设为 &quot;:memory:&quot;，节点没有数据库，停止时会丢失所有条目。</translation>
+    </message>
+    <message>
+        <source>The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
+        <translation>以“%1”开头的 ID 无效。ID 由 1 至 15 个可打印的 ASCII 字符组成，不能含有空格、引号或反斜杠。</translation>
+    </message>
+    <message>
+        <source>it may lack writes, because %1 was removed from its cluster, or had not caught up; restore another member&apos;s file, or add the option lostFile</source>
+        <translation>它可能缺少部分写入，因为 %1 已被移出集群，或当时尚未追上进度；请改用其他成员的文件还原，或加上选项 lostFile</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or other users have access to it. Delete it, and restart all nodes that use it.</source>
+        <translation>%1 已损坏，或其他用户可以访问它。请删除该文件，并重启所有使用它的节点。</translation>
+    </message>
+    <message>
+        <source>Without the option key, a node needs a private file for the user&apos;s key. %1 You can also give all members the same key.</source>
+        <translation>未设置 key 选项时，节点需要一个私有文件来保存用户的密钥。%1 也可以为所有成员设置相同的 key。</translation>
     </message>
 </context>
 <context>
@@ -14909,10 +14913,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 缺失，但 %2 表明节点曾写入过它。%3</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
-        <translation>%1 可能缺少最新的写入：它未被正常关闭，且 %2 和 %3 缺失。如果移动过它，请一并移动这两个文件。%4</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
         <translation>未作任何修改。请勿还原较旧的副本：节点会在无人察觉的情况下丢失投票和条目。请移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
     </message>
@@ -14941,12 +14941,16 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>它不是数据库，可能经过了压缩</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there, together with %3. To restore without it, add the option lostFile.</source>
-        <translation>%1 可能缺少最新的写入，因为 %2 缺失或已损坏。如果还有该文件，请把它连同 %3 一起放回原处。若要在没有它的情况下还原，请加上选项 lostFile。</translation>
-    </message>
-    <message>
         <source>%1 cannot be opened: Too many open files. Raise the limit with ulimit -n, or run fewer nodes. No acknowledged write was lost.</source>
         <translation>无法打开 %1：打开的文件过多。请用 ulimit -n 提高上限，或减少节点数。已确认的写入均未丢失。</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes: it was not closed, and %3 is missing or damaged. If you moved it, move %2 and %3 too. %4</source>
+        <translation>%1 可能缺少最新的写入：它未被正常关闭，且 %3 缺失或已损坏。如果移动过它，请一并移动 %2 和 %3。%4</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 or %3 is missing or damaged. If you have those files, put them there. To restore without them, add the option lostFile.</source>
+        <translation>%1 可能缺少最新的写入，因为 %2 或 %3 缺失或已损坏。如果还有这些文件，请把它们放回原处。若要在没有它们的情况下还原，请加上选项 lostFile。</translation>
     </message>
 </context>
 <context>
