@@ -771,8 +771,8 @@
         <translation>Die Option file ist erforderlich: Sie nennt die Datenbank des Knotens. Mit &quot;:memory:&quot; hat der Knoten keine Datenbank und verliert beim Beenden alle Einträge.</translation>
     </message>
     <message>
-        <source>The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
-        <translation>Die ID, die mit „%1“ beginnt, ist ungültig. Eine ID besteht aus 1 bis 15 druckbaren ASCII-Zeichen, ohne Leerzeichen, Anführungszeichen und Backslashes.</translation>
+        <source>The id that begins with %1 is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
+        <translation>Die ID, die mit %1 beginnt, ist ungültig. Eine ID besteht aus 1 bis 15 druckbaren ASCII-Zeichen, ohne Leerzeichen, Anführungszeichen und Backslashes.</translation>
     </message>
     <message>
         <source>it may lack writes, because %1 was removed from its cluster, or had not caught up; restore another member&apos;s file, or add the option lostFile</source>

@@ -771,8 +771,8 @@
         <translation>必须设置 file 选项，用它指定节点的数据库。若设为 &quot;:memory:&quot;，节点没有数据库，停止时会丢失所有条目。</translation>
     </message>
     <message>
-        <source>The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
-        <translation>以“%1”开头的 ID 无效。ID 由 1 至 15 个可打印的 ASCII 字符组成，不能含有空格、引号或反斜杠。</translation>
+        <source>The id that begins with %1 is not valid. An id has 1 to 15 printable ASCII characters, without spaces, quotation marks or backslashes.</source>
+        <translation>以 %1 开头的 ID 无效。ID 由 1 至 15 个可打印的 ASCII 字符组成，不能含有空格、引号或反斜杠。</translation>
     </message>
     <message>
         <source>it may lack writes, because %1 was removed from its cluster, or had not caught up; restore another member&apos;s file, or add the option lostFile</source>

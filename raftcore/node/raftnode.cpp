@@ -53,7 +53,7 @@ Result<Ok> check(const NodeOptions& options)
     addresses.insert(options.members.begin(), options.members.end());
     for (const auto& [id, address] : addresses) {
         if (!id.isValid()) {
-            return Error{QCoreApplication::translate("RaftNode", "The id that begins with “%1” is not valid. An id has 1 to 15 printable ASCII "
+            return Error{QCoreApplication::translate("RaftNode", "The id that begins with %1 is not valid. An id has 1 to 15 printable ASCII "
                                                                  "characters, without spaces, quotation marks or backslashes.")
                              .arg(QString::fromStdString(wire::printable(id.view()))).toStdString()};
         }

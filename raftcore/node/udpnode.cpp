@@ -78,6 +78,7 @@ std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
     file.clusterId = options.cluster;
     file.rejoining = options.lostFile || options.joins;
     file.isRestored = options.restoredFile;
+    file.isAlone = options.members.size() == 1;
     file.notes = m_node.firstNotes();
     file.compactsInSlices = file.marksOpen = file.isPrivate = true;
     return std::make_unique<storage::SqliteDisk>(std::move(file));

@@ -67,7 +67,7 @@ Result<Contents> SqliteFile::open()
             return whole.error();
         // Only the witness can tell whether the write-ahead log is whole.
         if (found->isMarkedOpen && !isCopy && !m_witness->writesOf(found->meta.disk)) {
-            if (!m_options.rejoining)
+            if (!m_options.rejoining || m_options.isAlone)
                 return message::movedAlone(m_options.path, m_witness->path());
             found->meta.rejoining = true;
         }

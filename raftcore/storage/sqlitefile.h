@@ -26,6 +26,7 @@ struct SqliteFileOptions {
     // witness. With `rejoining`, the node recovers on it instead.
     bool marksOpen = false;
     bool isRestored = false; // the file is an older copy, so the node recovers on it
+    bool isAlone = false;    // it knows no member from which it could recover, so `rejoining` changes no file that is there
     bool isPrivate = false;  // its files are for their owner alone, also those that were there
 };
 

@@ -9,10 +9,15 @@
 namespace raft::storage {
 namespace {
 
+// Only the extension "db" is left out, so that "log.1" and "log.2" have a witness each. Releases up to 0.9.0 left out any
+// extension, and such a witness stays in use.
 QString pathBeside(const QString& databasePath)
 {
     const QFileInfo info(databasePath);
-    return info.path() + u'/' + info.completeBaseName() + QStringLiteral(".witness");
+    const QString stem = info.path() + u'/' + info.completeBaseName(), ending = QStringLiteral(".witness");
+    const bool hasShortName = info.suffix() == QLatin1String("db")
+        || (!QFile::exists(databasePath + ending) && QFile::exists(stem + ending) && !QFile::exists(stem + QStringLiteral(".db")));
+    return (hasShortName ? stem : databasePath) + ending;
 }
 
 } // namespace

@@ -23,7 +23,7 @@ public:
     };
     enum class State { Missing, Valid, Unreadable };
 
-    explicit Witness(const QString& databasePath); // "S1.db" has the witness "S1.witness"
+    explicit Witness(const QString& databasePath); // "S1.db" has the witness "S1.witness", "log.1" has "log.1.witness"
 
     QString path() const { return m_file.fileName(); }
     State read(Claim& claim) const;

@@ -52,6 +52,37 @@ private Q_SLOTS:
         IS(errorOf(m_options), "");
     }
 
+    void databasesWithOneStemHaveAWitnessEach()
+    {
+        for (const char* name : {"log.1", "log.2", "log.db", "log.3"}) {
+            m_options.file = pathOf(name);
+            IS(errorOf(m_options), "");
+        }
+        QCOMPARE(QDir(m_place->path()).entryList({"*.witness"}).size(), 4);
+
+        m_options.file = pathOf("old.sqlite");
+        IS(errorOf(m_options), "");
+        QVERIFY(QFile::rename(pathOf("old.sqlite.witness"), pathOf("old.witness"))); // as 0.9.0 named it
+        QVERIFY(QFile::remove(m_options.file));
+        QVERIFY(mentions(errorOf(m_options), "old.witness"));
+    }
+
+    // A recovery would change the database, so that its write-ahead log no longer fits it.
+    void aNodeWithoutPeersLeavesADatabaseThatWasMovedAlone()
+    {
+        Texts node = started(m_options);
+        IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
+        QVERIFY(QFile::copy(m_options.file, pathOf("moved.db")));
+        m_options.file = pathOf("moved.db");
+        m_options.lostFile = m_options.joins = true;
+        QVERIFY(mentions(errorOf(m_options), "may lack its newest writes"));
+        QFile::remove(pathOf("moved.db-wal"));
+        QVERIFY(QFile::copy(pathOf("S1.db-wal"), pathOf("moved.db-wal")));
+        QVERIFY(QFile::copy(pathOf("S1.witness"), pathOf("moved.witness")));
+        node = started(m_options);
+        IS(valuesOf(node), "a");
+    }
+
     void aResumedSessionAppendsAndStillRetries()
     {
         using Session = client::Session<std::string>;
