@@ -9,20 +9,23 @@
 namespace raft::storage {
 namespace {
 
-// Only the extension "db" is left out, so that "log.1" and "log.2" have a witness each. Releases up to 0.9.0 left out any
-// extension, and such a witness stays in use.
-QString pathBeside(const QString& databasePath)
+QString withoutExtension(const QString& path)
 {
-    const QFileInfo info(databasePath);
-    const QString stem = info.path() + u'/' + info.completeBaseName(), ending = QStringLiteral(".witness");
-    const bool hasShortName = info.suffix() == QLatin1String("db")
-        || (!QFile::exists(databasePath + ending) && QFile::exists(stem + ending) && !QFile::exists(stem + QStringLiteral(".db")));
-    return (hasShortName ? stem : databasePath) + ending;
+    const QFileInfo info(path);
+    return info.path() + u'/' + info.completeBaseName();
 }
 
 } // namespace
 
-Witness::Witness(const QString& databasePath) : m_file(pathBeside(databasePath)) { }
+// Only the extension "db" is left out, so that "log.1" and "log.2" have a witness each. Releases up to 0.9.0 left out any
+// extension. Such a witness counts until open() renames it.
+Witness::Witness(const QString& databasePath)
+{
+    const QString stem = withoutExtension(databasePath), ending = QStringLiteral(".witness");
+    m_ownPath = (databasePath.endsWith(u".db") ? stem : databasePath) + ending;
+    const bool hasFormerName = !QFile::exists(m_ownPath) && QFile::exists(stem + ending) && !QFile::exists(stem + QStringLiteral(".db"));
+    m_file.setFileName(hasFormerName ? stem + ending : m_ownPath);
+}
 
 // One line of fixed length, well within a sector, so that it is overwritten in place and never torn.
 QByteArray Witness::text(const std::string& diskId, std::uint64_t writes)
@@ -59,6 +62,9 @@ void Witness::open(const std::string& diskId)
 {
     m_diskId = diskId;
     m_file.close();
+    if (path() != m_ownPath && writesOf(diskId))
+        QFile::rename(path(), m_ownPath);
+    m_file.setFileName(m_ownPath);
     [[maybe_unused]] const bool opened = m_file.open(QIODevice::ReadWrite | QIODevice::Unbuffered);
 }
 

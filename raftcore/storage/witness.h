@@ -35,6 +35,7 @@ public:
 private:
     static QByteArray text(const std::string& diskId, std::uint64_t writes);
 
+    QString m_ownPath;
     QFile m_file;
     std::string m_diskId;
 };

@@ -62,7 +62,13 @@ private Q_SLOTS:
 
         m_options.file = pathOf("old.sqlite");
         IS(errorOf(m_options), "");
-        QVERIFY(QFile::rename(pathOf("old.sqlite.witness"), pathOf("old.witness"))); // as 0.9.0 named it
+        const auto nameAsIn090 = [this] {
+            return QFile::rename(pathOf("old.sqlite.witness"), pathOf("old.witness"));
+        };
+        QVERIFY(nameAsIn090());
+        IS(errorOf(m_options), "");
+        QVERIFY(!QFile::exists(pathOf("old.witness"))); // It would keep a new "old.2" from starting.
+        QVERIFY(nameAsIn090());
         QVERIFY(QFile::remove(m_options.file));
         QVERIFY(mentions(errorOf(m_options), "old.witness"));
     }
@@ -81,6 +87,18 @@ private Q_SLOTS:
         QVERIFY(QFile::copy(pathOf("S1.witness"), pathOf("moved.witness")));
         node = started(m_options);
         IS(valuesOf(node), "a");
+    }
+
+    void aRangeOfTooManyBytesIsReadInPages()
+    {
+        constexpr std::size_t mebibyte = 1U << 20U;
+        m_options.file = ":memory:";
+        m_options.requestTimeout = std::chrono::milliseconds(patienceMs);
+        Texts node = started(m_options);
+        for (int count = 0; count < 257; ++count)
+            IS(codeOf(node.send(Append{{std::string(mebibyte, 'x')}}).get()), "ok");
+        IS(codeOf(node.send(client::IndexRange::toEnd(Index(1))).get()), "bad-request");
+        IS(codeOf(node.send(client::IndexRange::toEnd(Index(1), 1'000, 16 * mebibyte)).get()), "ok");
     }
 
     void aResumedSessionAppendsAndStillRetries()

@@ -142,7 +142,7 @@ void World::forceRecovery(Host& host)
 
 // ---------------------------------------------------------------- the network
 
-void World::send(const Host& from, std::string datagram, const UdpAddress& to)
+void World::send(const Host& from, const std::string& datagram, const UdpAddress& to)
 {
     ++datagrams;
     fingerprint =

@@ -90,7 +90,7 @@ public:
     void administer(Host& host, const AdminOrder& order, Answered answered);
     void forceRecovery(Host& host);
 
-    void send(const Host& from, std::string datagram, const UdpAddress& to);
+    void send(const Host& from, const std::string& datagram, const UdpAddress& to);
 
     Dice dice;
     Weather weather;
