@@ -407,6 +407,8 @@ void Replica::readReady(const ReadReady& ready, ReplicaHost& host)
             waitAgain(it);
         return;
     }
+    if (m_committed.mode() == CommittedLog::Mode::Plain)
+        return waitAgain(it); // The node has learned that meanwhile, and dispatch() refuses the query.
     RequestAccepted accepted;
     accepted.lastIndex = m_applied;
     accepted.result = m_machine->query(std::get<ReadRequest>(it->second.request.body).query);

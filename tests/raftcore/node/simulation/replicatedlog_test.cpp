@@ -241,6 +241,20 @@ private Q_SLOTS:
         QCOMPARE(logs.read(1), "a,b");
     }
 
+    // The node learns from its first entry that it is a plain log.
+    void aQueryBeforeTheFirstCommitIsRefusedToo()
+    {
+        ThreeLogs logs;
+        quint16 number = 10;
+        for (const ReadMode mode : {ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log}) {
+            const NodeId id = NodeId::numbered(++number);
+            const UdpAddress address{QHostAddress::LocalHost, static_cast<quint16>(7'000 + number)};
+            Host& founder = logs.addHost({.id = id, .members = {{id, address}}}, 0);
+            logs.start(founder);
+            QCOMPARE(codeIn(logs.await(founder, ReadRequest{"get x", mode})), "bad-request");
+        }
+    }
+
     void aRangeThatExceedsAResponseNamesTheWayToPageIt()
     {
         ThreeLogs logs;
