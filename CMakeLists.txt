@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: MIT
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(Raftarium VERSION 0.9.0 DESCRIPTION "A desktop program in which a real Raft cluster lives" LANGUAGES CXX)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Raftarium needs GCC 16 or newer, but ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}. "
+    "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX.")
+endif()
 
-set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 12)")
+set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 16)")
 option(RAFTARIUM_PROGRAMS "Build the window and the command line, and not only the libraries" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_WEB "Build the engine for web pages, which needs Clang" OFF)
 option(RAFTARIUM_ENGINE "Build the engine even if Qt is missing" OFF)
@@ -13,7 +17,7 @@ option(RAFTARIUM_UNITY "Compile each library as one unit, and the headers that a
 option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (needs clang)" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=…, for example address,undefined")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -64,10 +68,6 @@ if(Qt6_FOUND)
   find_package(ZLIB REQUIRED)
   find_package(Threads REQUIRED)
   find_package(SQLite3 REQUIRED)
-  if(NOT TARGET SQLite3::SQLite3) # CMake 4.3 has renamed the target.
-    add_library(SQLite3::SQLite3 INTERFACE IMPORTED)
-    target_link_libraries(SQLite3::SQLite3 INTERFACE SQLite::SQLite3)
-  endif()
   set(RAFTARIUM_ENGINE ON)
 else()
   message(STATUS "Raftarium: without Qt 6.4 (Core, Network), there is no Raftarium::node")
@@ -82,7 +82,7 @@ endif()
 
 # ./run and ./test share one build, so they need the same flags. AUTO keeps the new warnings of a compiler
 # that CI does not use from stopping ./run.
-if(RAFTARIUM_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12\\.")
+if(RAFTARIUM_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 16\\.")
   set(RAFTARIUM_WERROR OFF)
 endif()
 
@@ -91,7 +91,7 @@ add_library(raftarium_warnings INTERFACE)
 target_compile_options(raftarium_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wnon-virtual-dtor
   -Wold-style-cast -Woverloaded-virtual -Wnull-dereference -Wimplicit-fallthrough -Wswitch-enum
-  # With optimization, gcc 12 sees null pointers inside std::variant and std::get_if where there are none.
+  # With optimization, gcc sees null pointers inside std::variant and std::get_if where there are none.
   $<$<NOT:$<CONFIG:Debug>>:-Wno-null-dereference>
   # Of several files compiled as one, gcc takes all but the first for headers.
   $<$<AND:$<BOOL:${RAFTARIUM_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
@@ -106,6 +106,13 @@ if(RAFTARIUM_SANITIZE)
   target_compile_options(raftarium_warnings INTERFACE -Wno-null-dereference) # optimized too
   add_compile_options(-fsanitize=${RAFTARIUM_SANITIZE} -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${RAFTARIUM_SANITIZE})
+endif()
+
+# What we ship carries its own C++ library, because the system's is often older than the compiler's. Qt goes on using the
+# system's, so the symbols of ours stay hidden.
+add_library(raftarium_own_runtime INTERFACE)
+if(LINUX AND NOT RAFTARIUM_SANITIZE)
+  target_link_options(raftarium_own_runtime INTERFACE -static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
 endif()
 
 # The headers that most files need, compiled once for all with the same options (RAFTARIUM_UNITY).
@@ -153,7 +160,7 @@ function(static_library name)
   add_library(${name} ${arg_TYPE} ${arg_SOURCES})
   set_target_properties(${name} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
   target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-  target_compile_features(${name} PUBLIC cxx_std_20)
+  target_compile_features(${name} PUBLIC cxx_std_23)
   target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
   target_compile_definitions(${name} PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
   if(arg_COLD)

@@ -78,20 +78,23 @@ missing_packages() {
 }
 
 # The oldest versions that CMakeLists.txt accepts.
-oldest_versions=(cmake=3.25 qt6-base-dev=6.4)
+oldest_cmake=4.4 oldest_qt=6.4
 portable_advice="The portable archive needs no compiler and no root. On x86-64 Linux, unpack a release's
 raftarium-VERSION-linux-x86_64.tar.gz, and start raftarium/bin/raftarium (see docs/reference/building.md)."
 # This is yes where the person has to provide the tools and the libraries.
 is_unsupported=no
 
-# Prints the packages of which apt offers too old a version. An empty index, as in a new container, prints nothing.
-outdated_packages() {
-    local oldest offered
-    for oldest in "${oldest_versions[@]}"; do
-        offered=$(apt-cache show --no-all-versions "${oldest%=*}" 2>/dev/null | sed -n 's/^Version: //p' || true)
-        [[ -z $offered ]] || dpkg --compare-versions "$offered" ge "${oldest#*=}" ||
-            printf '%s\n' "apt offers ${oldest%=*} $offered, but Raftarium needs ${oldest#*=} or newer."
-    done
+# Prints a sentence if apt offers too old a Qt. An empty index, as in a new container, prints nothing.
+outdated_qt() {
+    local offered
+    offered=$(apt-cache show --no-all-versions qt6-base-dev 2>/dev/null | sed -n 's/^Version: //p' || true)
+    [[ -z $offered ]] || dpkg --compare-versions "$offered" ge "$oldest_qt" ||
+        printf '%s\n' "apt offers qt6-base-dev $offered, but Raftarium needs $oldest_qt or newer."
+}
+
+has_cmake() {
+    [[ $(cmake --version 2>/dev/null) =~ ([0-9]+)\.([0-9]+) ]] &&
+        (( BASH_REMATCH[1] * 100 + BASH_REMATCH[2] >= ${oldest_cmake%.*} * 100 + ${oldest_cmake#*.} ))
 }
 
 # leave_to_the_person REASON: nothing is installed, and the build goes on with what the system has.
@@ -100,8 +103,8 @@ leave_to_the_person() {
     [[ ! -e $top/build/build.ninja ]] || return 0
     say "This script cannot install what Raftarium needs on this system." "$1" "" "$portable_advice" "" \
         "To build Raftarium here, install these yourself, with their development files:" \
-        "  a C++20 compiler (GCC 12 or newer), CMake 3.25 or newer, Ninja" \
-        "  Qt 6.4 or newer: Base, Svg, Charts and the Linguist tools" \
+        "  a C++23 compiler (GCC 16 or newer), CMake $oldest_cmake or newer, Ninja" \
+        "  Qt $oldest_qt or newer: Base, Svg, Charts and the Linguist tools" \
         "  SQLite, zlib, libb2, giflib, libzip, RapidJSON, protozero" \
         "If they are outside the usual paths, set CMAKE_PREFIX_PATH. Debian calls the packages:" \
         "  $(listed_packages | tr -d '?' | tr '\n' ' ')" ""
@@ -131,7 +134,7 @@ install_missing() {
     fi
     missing=($(missing_packages))
     (( ${#missing[@]} )) || return 0
-    outdated=$(outdated_packages)
+    outdated=$(outdated_qt)
     [[ -z $outdated ]] || { leave_to_the_person "$outdated"; return; }
 
     local install=(apt-get install -y --no-install-recommends "${missing[@]}")
@@ -151,7 +154,7 @@ install_missing() {
     # A failing update is not the end: the packages may be at hand already. The install tells.
     quietly "$top/build/apt-update.log" "${as_root[@]}" apt-get "${options[@]}" update ||
         say "Going on with the package index that is here."
-    outdated=$(outdated_packages) # The index may have been empty.
+    outdated=$(outdated_qt) # The index may have been empty.
     [[ -z $outdated ]] || { leave_to_the_person "$outdated"; return; }
     [[ $accepts_any_clang == no || $(available_clang) ]] ||
         fail "The engine for web pages needs Clang (one of ${clang_versions[*]}), and apt knows none of these." \
@@ -185,6 +188,7 @@ export CCACHE_BASEDIR=$top CCACHE_INODECACHE=1
 # configure PRESET [cmake arguments …]
 configure() {
     (cd "$top" && quietly "$top/build/configure-$1.log" cmake --preset "$@") && return
+    has_cmake || say "" "Raftarium needs CMake $oldest_cmake or newer. docs/reference/building.md says how to get it."
     [[ $is_unsupported == no ]] || say "" "$portable_advice"
     exit 1
 }

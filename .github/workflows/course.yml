@@ -15,6 +15,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --web --build-only
       - run: .ci/site build/bin build/site
       - uses: actions/upload-pages-artifact@v5

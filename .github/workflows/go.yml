@@ -23,6 +23,7 @@ jobs:
         go: ['1.18', stable]
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --build-only
       - uses: actions/setup-go@v7
         with:

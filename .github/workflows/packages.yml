@@ -25,6 +25,7 @@ jobs:
       DEBEMAIL: ${{ vars.DEBEMAIL || format('{0}+{1}@users.noreply.github.com', github.actor_id, github.actor) }}
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --packages
       - uses: actions/upload-artifact@v7
         with:
@@ -37,6 +38,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --portable
       - uses: actions/upload-artifact@v7
         with:
@@ -49,6 +51,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --shared
       - uses: actions/upload-artifact@v7
         with:

@@ -18,15 +18,15 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: .ci/run
-  debian-13: # a newer compiler and a newer Qt
+  debian-13: # a newer Qt
     runs-on: ubuntu-24.04
     container:
       image: debian:13
       options: --init --shm-size=1g
     timeout-minutes: 120
-    env:
-      CXXFLAGS: -Werror
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./test

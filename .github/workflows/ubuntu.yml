@@ -15,6 +15,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: ./run --build-only
       - run: .ci/smoke build/bin
       - run: ./run --web --build-only

@@ -1,6 +1,11 @@
 # SPDX-License-Identifier: MIT
 # find_package(Raftarium) defines Raftarium::node, Raftarium::cluster and Raftarium::consensus.
 # With COMPONENTS consensus, it needs no Qt.
+if(CMAKE_VERSION VERSION_LESS 4.4)
+  set(Raftarium_FOUND FALSE)
+  set(Raftarium_NOT_FOUND_MESSAGE "Raftarium needs CMake 4.4 or newer.")
+  return()
+endif()
 include(CMakeFindDependencyMacro)
 include(${CMAKE_CURRENT_LIST_DIR}/RaftariumConsensus.cmake)
 
@@ -9,10 +14,6 @@ if(NOT Raftarium_FIND_COMPONENTS STREQUAL "consensus" AND EXISTS ${CMAKE_CURRENT
   find_dependency(Threads)
   find_dependency(ZLIB)
   find_dependency(SQLite3)
-  if(NOT TARGET SQLite3::SQLite3) # CMake 4.3 has renamed the target.
-    add_library(SQLite3::SQLite3 INTERFACE IMPORTED)
-    target_link_libraries(SQLite3::SQLite3 INTERFACE SQLite::SQLite3)
-  endif()
   # If it fails, find_dependency() returns at once, and would leave the caller with our module path.
   list(PREPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_LIST_DIR})
   find_package(B2 MODULE QUIET)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Defines a function for the installation script. The includes are followed only then, so that a changed header does
 # not make CMake configure the build again.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 
 # Installs the headers after `destination`, and all that they include. Their paths begin with "raftcore/".
 function(raftarium_install_headers source destination)

@@ -45,10 +45,10 @@ add_program() {
 }
 
 # add_libraries FILE…: copies all that these files link. ldd prints "libz.so.1 => /lib/libz.so.1 (0x7f00)" for a
-# library, and "/lib64/ld-linux-x86-64.so.2 (0x7f00)" for the loader.
+# library, and "/lib64/ld-linux-x86-64.so.2 (0x7f00)" for the loader. The system's libraries go before a compiler's.
 add_libraries() {
     local linked name arrow file files=()
-    linked=$(ldd "$@" | sed 's/ (0x.*//' | sort -u)
+    linked=$(LD_LIBRARY_PATH=$(qt_folder QT_INSTALL_LIBS) ldd "$@" | sed 's/ (0x.*//' | sort -u)
     while read -r name arrow file; do
         if [[ $name == /*/ld-* ]]; then
             file=$name name=ld.so

@@ -73,7 +73,7 @@ class Library(Case):
     def test_the_installed_headers_are_those_that_the_public_ones_need(self):
         prefix = self.place / "prefix"
         self.call("cmake", "--install", BUILD, "--prefix", prefix, "--component", "libraftarium-dev")
-        project = ["cmake_minimum_required(VERSION 3.25)", "project(Headers CXX)", "find_package(Raftarium REQUIRED)"]
+        project = ["cmake_minimum_required(VERSION 4.4)", "project(Headers CXX)", "find_package(Raftarium REQUIRED)"]
         for number, (target, header) in enumerate(public_headers()):
             (self.place / f"{number}.cpp").write_text(f'#include "{header}"\n')
             project += [f"add_library(only{number} OBJECT {number}.cpp)",
@@ -159,7 +159,10 @@ class Debian(Case):
                                  ("raftarium-cli", ["Milo Yip", "Mapbox"]), ("libraftarium-dev", ["Milo Yip"])):
             notices = (self.place / "usr/share/doc" / package / "copyright").read_text(encoding="utf-8")
             self.assertEqual([holder for holder in holders if holder not in notices], [], package)
-        self.call("usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
+        # The packages can depend only on the system's libraries, which may be older than the compiler's.
+        system = "LD_LIBRARY_PATH=/usr/lib/" + self.call("dpkg-architecture", "-qDEB_HOST_MULTIARCH").strip()
+        self.call("env", system, "usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
+        self.call("env", system, "QT_QPA_PLATFORM=offscreen", "usr/bin/raftarium", "--version")
 
 
 if __name__ == "__main__":

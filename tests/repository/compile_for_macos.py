@@ -52,7 +52,7 @@ def main(build, zig):
         units.link_library_headers(folder)
         wrong = Path(folder, "wrong.cpp")
         wrong.write_text(NOT_ON_A_MAC, encoding="utf-8")
-        if "from_chars" not in errors_in(wrong, ["-std=c++20"], zig, folder):
+        if "from_chars" not in errors_in(wrong, ["-std=c++23"], zig, folder):
             sys.exit("This Zig does not refuse what macOS lacks, so it would prove nothing.")
         errors = list(pool.map(lambda unit: errors_in(unit, flags[unit], zig, folder), flags))
     print(f"{''.join(errors)}{errors.count('')} of {len(errors)} units compile for macOS")

@@ -32,7 +32,7 @@ class LintTest(unittest.TestCase):
             self.write(name, (TOP / name).read_text())
         unity = self.write("build/Unity/unity.cxx",
                            "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
-        command = f'c++ -I"{self.top}" -isystem {self.home}/system -std=c++20 -c "{unity}"'
+        command = f'c++ -I"{self.top}" -isystem {self.home}/system -std=c++23 -c "{unity}"'
         self.write("build/compile_commands.json", json.dumps([{"file": str(unity), "command": command}]))
         self.write(".ci/unlinted.txt", "ui/old.h\n")
         self.write("ui/old.h", UNTIDY.replace("\n", "  "))

@@ -103,13 +103,12 @@ class ScriptsTest(unittest.TestCase):
         return subprocess.run([str(self.bin / "bash"), str(self.top / "run"), "--build-only"], text=True, check=False,
                               env={"PATH": str(self.bin)}, stdin=subprocess.DEVNULL, capture_output=True)
 
-    def offer(self, cmake, qt, condition="true"):
-        """apt knows these versions while the condition holds, and sudo asks for no password."""
+    def offer(self, qt, condition="true"):
+        """apt knows this version of Qt while the condition holds, and sudo asks for no password."""
         self.installed()
         self.play("sudo", f'echo sudo >> {self.top}/calls; [ "$1" = -n ] || exec "$@"')
         self.play("dpkg", f'exec {shutil.which("dpkg")} "$@"')
-        self.play("apt-cache", f'{condition} || exit 100\n'
-                               f'case $3 in cmake) echo "Version: {cmake}";; qt6-base-dev) echo "Version: {qt}";; esac')
+        self.play("apt-cache", f'{condition} || exit 100\ncase $3 in qt6-base-dev) echo "Version: {qt}";; esac')
 
     def test_without_apt_it_points_to_the_archive_first_and_builds_with_what_is_there(self):
         (self.bin / "apt-get").unlink()
@@ -123,19 +122,16 @@ class ScriptsTest(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("dpkg"), "dpkg compares the versions")
     def test_an_old_system_is_told_before_sudo_is_asked(self):
-        for cmake, qt, named in (("3.22.1-1ubuntu1.22.04.2", "6.2.4+dfsg-2ubuntu1.1", ["cmake", "qt6-base-dev"]),
-                                 ("4.0.1-1", "6.2.4+dfsg-2ubuntu1.1", ["qt6-base-dev"])):
-            self.offer(cmake, qt)
-            done = self.build()
-            self.assertEqual((done.returncode, self.calls()), (1, ""))
-            self.assertRegex(done.stderr, "(?s)^This script cannot install.*portable archive")
-            self.assertEqual(re.findall(r"apt offers (\S+)", done.stderr), named)
+        self.offer("6.2.4+dfsg-2ubuntu1.1")
+        done = self.build()
+        self.assertEqual((done.returncode, self.calls()), (1, ""))
+        self.assertRegex(done.stderr, "(?s)^This script cannot install.*apt offers qt6-base-dev.*portable archive")
         self.play("cmake", "true")  # The person has installed newer tools by hand.
         self.assertEqual((self.build().returncode, self.calls()), (0, ""))
 
     @unittest.skipUnless(shutil.which("dpkg"), "dpkg compares the versions")
     def test_an_old_system_with_an_empty_index_is_told_before_anything_is_installed(self):
-        self.offer("3.22.1-1", "6.2.4-1", condition=f"[ -e {self.top}/calls ]")
+        self.offer("6.2.4-1", condition=f"[ -e {self.top}/calls ]")
         done = self.build()
         self.assertEqual(done.returncode, 1)
         self.assertTrue(self.calls().endswith(" update\n"), self.calls())
@@ -144,13 +140,21 @@ class ScriptsTest(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("dpkg"), "dpkg compares the versions")
     def test_the_versions_that_cmake_accepts_are_installed(self):
-        project = (TOP / "CMakeLists.txt").read_text()
-        cmake, qt = (re.search(rf"{call} ([\d.]+)", project)[1] for call in (r"required\(VERSION", r"package\(Qt6"))
-        for versions in ((cmake, qt), ("4.0.1-1", "6.10.2+dfsg-1")):
-            self.offer(*versions)
+        qt = re.search(r"package\(Qt6 ([\d.]+)", (TOP / "CMakeLists.txt").read_text())[1]
+        for version in (qt, "6.10.2+dfsg-1"):
+            self.offer(version)
             self.assertIn("Installing", self.install().stderr)
-        self.offer("1", "1")
-        self.assertEqual(re.findall(r"needs ([\d.]+) or newer", self.install().stderr), [cmake, qt])
+        self.offer("1")
+        self.assertEqual(re.findall(r"needs ([\d.]+) or newer", self.install().stderr), [qt])
+
+    def test_a_missing_or_old_cmake_is_named(self):
+        needed = re.search(r"required\(VERSION ([\d.]+)", (TOP / "CMakeLists.txt").read_text())[1]
+        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
+        for version, is_named in ((None, True), ("3.25.1", True), ("4.3.9", True), (needed, False), ("5.0.1", False)):
+            if version:
+                self.play("cmake", f'echo "cmake version {version}"; [ "$1" = --version ]')
+            done = self.build()
+            self.assertEqual((done.returncode, f"needs CMake {needed} or newer" in done.stderr), (1, is_named), version)
 
     def run_with_clang(self, option, known, installed=None):
         """Runs ./run as root up to its first call of CMake, where apt knows these versions of Clang."""
@@ -175,7 +179,7 @@ class ScriptsTest(unittest.TestCase):
             self.assertIn("needs Clang (one of 22 ", self.run_with_clang(option, "14").stderr)
             self.assertNotIn(" install ", self.calls())
         self.run_with_clang("--build-only", "14")
-        self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\n"), self.calls())
+        self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\ncmake\n"), self.calls())
 
     def pack(self, option):
         shutil.copy(TOP / "run", self.top / "run")
@@ -289,7 +293,7 @@ class ScriptsTest(unittest.TestCase):
             shutil.copy(TOP / script, self.top / script)
             subprocess.run([str(self.bin / "bash"), str(self.top / script)], env={"PATH": str(self.bin)},
                            capture_output=True, check=False)
-            self.assertTrue(self.calls().endswith(f"recommends zlib1g-dev{packages}\ncmake --preset release{options}\n"), self.calls())
+            self.assertTrue(self.calls().endswith(f"recommends zlib1g-dev{packages}\ncmake --preset release{options}\ncmake --version\n"), self.calls())
 
     def prepare_test(self):
         shutil.copy(TOP / "test", self.top / "test")

@@ -31,7 +31,7 @@ def check_platform(place):
     unit, program = place / "unit.cpp", place / "platform_test.exe"
     sources = sorted((SOURCE / "raftcore/platform/windows").glob("*.cpp"))
     unit.write_text("".join(f'#include "{each}"\n' for each in sources), encoding="utf-8")
-    if not succeeds(f"{TARGET}-g++-posix", "-std=c++20", *WARNINGS, *MACROS, f"-I{SOURCE}", unit,
+    if not succeeds(f"{TARGET}-g++-posix", "-std=c++23", *WARNINGS, *MACROS, f"-I{SOURCE}", unit,
                     SOURCE / "tests/windows/platform_test.cpp", "-static", "-lwinmm", "-lws2_32", "-o", program):
         return False
     # Wine gets no display and no home of the user's, and does not offer to install .NET or a browser.

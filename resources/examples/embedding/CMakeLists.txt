@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(RaftariumExamples LANGUAGES CXX)
 
 if(NOT TARGET Raftarium::node)

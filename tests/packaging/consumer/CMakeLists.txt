@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Somebody's project. It sets no C++ standard, include path or build type, and does not look for Qt.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(Consumer LANGUAGES CXX)
 
 if(HOW STREQUAL "find_package")
