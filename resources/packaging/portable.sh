@@ -55,6 +55,9 @@ add_libraries() {
         elif [[ $arrow != '=>' ]]; then
             continue # The kernel provides this one, or the line is a heading.
         fi
+        # A newer compiler may have turned this link to its own copy. Only Qt uses the library, so the package's will do.
+        [[ $name != libstdc++.so.6 ]] ||
+            file=$(dpkg-query --listfiles "libstdc++6:$(dpkg --print-architecture)" | grep -E '\.so\.6[.0-9]+$')
         [[ -f $file ]] || fail "The library $name is missing."
         files+=("$file")
         install -m 755 "$file" "$top/lib/$name"

@@ -159,10 +159,9 @@ class Debian(Case):
                                  ("raftarium-cli", ["Milo Yip", "Mapbox"]), ("libraftarium-dev", ["Milo Yip"])):
             notices = (self.place / "usr/share/doc" / package / "copyright").read_text(encoding="utf-8")
             self.assertEqual([holder for holder in holders if holder not in notices], [], package)
-        # The packages can depend only on the system's libraries, which may be older than the compiler's.
-        system = "LD_LIBRARY_PATH=/usr/lib/" + self.call("dpkg-architecture", "-qDEB_HOST_MULTIARCH").strip()
-        self.call("env", system, "usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
-        self.call("env", system, "QT_QPA_PLATFORM=offscreen", "usr/bin/raftarium", "--version")
+        self.call("usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
+        # The system's C++ library may be older than the compiler's.
+        self.assertNotIn("libstdc++", self.call("readelf", "--dynamic", "usr/bin/raftarium", "usr/bin/raftarium-cli"))
 
 
 if __name__ == "__main__":
