@@ -111,7 +111,9 @@ private Q_SLOTS:
         IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
         for (const char* name : {"S1.db", "S1.db-shm"})
             QVERIFY(QFile(pathOf(name)).open(QIODevice::ReadOnly));
-        QCOMPARE(QProcess::execute("sqlite3", {pathOf("S1.db"), "delete from meta where 0"}), 0);
+        // The node may still be writing, so sqlite3 must wait for the lock.
+        QCOMPARE(
+            QProcess::execute("sqlite3", {pathOf("S1.db"), ".timeout 60000", "delete from meta where 0"}), 0);
         IS(codeOf(node.send(Append{{"b"}}).get()), "ok");
 
         QVERIFY(QDir().mkdir(pathOf("killed")));
