@@ -125,7 +125,8 @@ class ScriptsTest(unittest.TestCase):
         self.offer("6.2.4+dfsg-2ubuntu1.1")
         done = self.build()
         self.assertEqual((done.returncode, self.calls()), (1, ""))
-        self.assertRegex(done.stderr, "(?s)^This script cannot install.*apt offers qt6-base-dev.*portable archive")
+        self.assertRegex(done.stderr, "(?s)^This script cannot install.*portable archive")
+        self.assertEqual(re.findall(r"apt offers (\S+)", done.stderr), ["qt6-base-dev"])
         self.play("cmake", "true")  # The person has installed newer tools by hand.
         self.assertEqual((self.build().returncode, self.calls()), (0, ""))
 
