@@ -5,7 +5,7 @@
 #include "raftcore/cluster/loadedstate.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/node/nodeevents.h"
+#include "raftcore/node/replica/nodeevents.h"
 
 #include <algorithm>
 #include <cassert>

@@ -2,8 +2,8 @@
 #include "raftcore/cluster/loadedstate.h"
 
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/node/nodeevents.h"
-#include "raftcore/node/snapshotcodec.h"
+#include "raftcore/node/replica/nodeevents.h"
+#include "raftcore/node/replica/snapshotcodec.h"
 
 namespace raft::cluster {
 

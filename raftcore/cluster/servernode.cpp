@@ -2,7 +2,7 @@
 #include "raftcore/cluster/servernode.h"
 
 #include "raftcore/cluster/clustercore.h"
-#include "raftcore/node/nodeevents.h"
+#include "raftcore/node/replica/nodeevents.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "raftcore/cluster/item.h"
 #include "raftcore/cluster/localclock.h"
 #include "raftcore/cluster/scheduler.h"
-#include "raftcore/node/replica.h"
+#include "raftcore/node/replica/replica.h"
 #include "raftcore/trace/event.h"
 #include "raftcore/trace/fault.h"
 

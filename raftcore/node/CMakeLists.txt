@@ -1,12 +1,17 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_node
   ENGINE
-    committedlog.cpp committedlogsnapshots.cpp conditions.cpp logarchive.cpp ranges.cpp
-    forwardhistory.cpp forwarding.cpp keyvaluemachine.cpp nodeevents.cpp ownresults.cpp replica.cpp
-    replicasnapshots.cpp requests.cpp resending.cpp sessiontable.cpp snapshotcodec.cpp
+    keyvaluemachine.cpp
+    replica/committedlog.cpp replica/committedlogsnapshots.cpp replica/logarchive.cpp replica/nodeevents.cpp
+    replica/replica.cpp replica/replicasnapshots.cpp replica/sessiontable.cpp replica/snapshotcodec.cpp
+    requests/conditions.cpp requests/forwardhistory.cpp requests/forwarding.cpp requests/ownresults.cpp
+    requests/ranges.cpp requests/requests.cpp requests/resending.cpp
   SOURCES
-    addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
-    fragments.cpp health.cpp keepalive.cpp loghistory.cpp machinechoice.cpp marks.cpp newcluster.cpp noderecorder.cpp
-    operatorlog.cpp peers.cpp peershistories.cpp peersreceiving.cpp raftnode.cpp readerthreads.cpp roster.cpp
-    sendwindow.cpp subscriptions.cpp udpnode.cpp userkey.cpp
+    raftnode.cpp
+    embedded/embeddednode.cpp embedded/embeddednodehost.cpp embedded/noderecorder.cpp embedded/readerthreads.cpp
+    embedded/subscriptions.cpp embedded/udpnode.cpp embedded/userkey.cpp
+    operations/administrator.cpp operations/administratorleading.cpp operations/adminorder.cpp operations/health.cpp
+    operations/machinechoice.cpp operations/newcluster.cpp operations/operatorlog.cpp
+    peers/addressbook.cpp peers/fragments.cpp peers/keepalive.cpp peers/loghistory.cpp peers/marks.cpp peers/peers.cpp
+    peers/peershistories.cpp peers/peersreceiving.cpp peers/roster.cpp peers/sendwindow.cpp
   LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/raftnode.h"
 
-#include "raftcore/node/newcluster.h"
-#include "raftcore/node/readerthreads.h"
-#include "raftcore/node/udpnode.h"
-#include "raftcore/node/userkey.h"
+#include "raftcore/node/operations/newcluster.h"
+#include "raftcore/node/embedded/readerthreads.h"
+#include "raftcore/node/embedded/udpnode.h"
+#include "raftcore/node/embedded/userkey.h"
 #include "raftcore/storage/backup.h"
 
 #include <QCoreApplication>

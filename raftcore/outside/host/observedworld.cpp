@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/host/observedworld.h"
 
-#include "raftcore/node/nodeevents.h"
+#include "raftcore/node/replica/nodeevents.h"
 #include "raftcore/trace/observe/messages.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/node/sessiontable.h"
+#include "raftcore/node/replica/sessiontable.h"
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/prng.h"
 

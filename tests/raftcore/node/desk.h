@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/node/replica.h"
+#include "raftcore/node/replica/replica.h"
 
 #include <deque>
 #include <map>

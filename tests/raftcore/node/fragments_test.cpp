@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QTest>
 
-#include "raftcore/node/fragments.h"
+#include "raftcore/node/peers/fragments.h"
 #include "raftcore/wire/codec.h"
 #include "tests/support/testclass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/node/loghistory.h"
+#include "raftcore/node/peers/loghistory.h"
 
 #include "tests/support/testclass.h"
 

@@ -2,7 +2,7 @@
 // Other users and programs on the machine can neither read nor change a node that has the default options.
 #include "tests/raftcore/node/members.h"
 
-#include "raftcore/node/userkey.h"
+#include "raftcore/node/embedded/userkey.h"
 #include "raftcore/wire/codec.h"
 #include "tests/support/testclass.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tests/raftcore/node/desk.h"
 
-#include "raftcore/node/snapshotcodec.h"
+#include "raftcore/node/replica/snapshotcodec.h"
 #include "tests/support/testclass.h"
 
 namespace sessions_test {

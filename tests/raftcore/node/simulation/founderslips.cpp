@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Slips in a cluster that has grown from one founder, as every restored cluster has.
-#include "raftcore/node/newcluster.h"
+#include "raftcore/node/operations/newcluster.h"
 #include "tests/raftcore/node/simulation/operator.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Restores that make a new cluster, and drills. The old cluster and the new one must never affect each other.
-#include "raftcore/node/newcluster.h"
+#include "raftcore/node/operations/newcluster.h"
 #include "tests/raftcore/node/simulation/operator.h"
 
 #include <algorithm>

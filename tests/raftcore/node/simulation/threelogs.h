@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/node/newcluster.h"
+#include "raftcore/node/operations/newcluster.h"
 #include "tests/raftcore/node/simulation/clients.h"
 #include "tests/raftcore/node/simulation/process.h"
 

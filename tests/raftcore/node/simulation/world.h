@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/node/embeddednode.h"
+#include "raftcore/node/embedded/embeddednode.h"
 
 #include <deque>
 #include <map>
