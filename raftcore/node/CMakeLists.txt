@@ -4,8 +4,10 @@ raftarium_library(raftcore_node
     keyvaluemachine.cpp
     replica/committedlog.cpp replica/committedlogsnapshots.cpp replica/logarchive.cpp replica/nodeevents.cpp
     replica/replica.cpp replica/replicasnapshots.cpp replica/sessiontable.cpp replica/snapshotcodec.cpp
-    requests/conditions.cpp requests/forwardhistory.cpp requests/forwarding.cpp requests/ownresults.cpp
-    requests/ranges.cpp requests/requests.cpp requests/resending.cpp
+    requests/conditions.cpp requests/forwardresults.cpp requests/outcomes.cpp requests/ranges.cpp requests/requests.cpp
+    clients/fetching.cpp clients/forwarding.cpp clients/ownrequests.cpp clients/ownresults.cpp clients/reminders.cpp
+    clients/resending.cpp
+    followers/forwardedrequests.cpp followers/forwardhistory.cpp
   SOURCES
     raftnode.cpp
     embedded/embeddednode.cpp embedded/embeddednodehost.cpp embedded/noderecorder.cpp embedded/readerthreads.cpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/operations/adminorder.h"
 
-#include "raftcore/node/replica/replica.h"
+#include "raftcore/node/requests/forwardresults.h"
 
 #include <sstream>
 

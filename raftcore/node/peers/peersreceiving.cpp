@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // A datagram must come from its sender's address, after that sender's greeting, and from a disk that is trusted.
 #include "raftcore/node/peers/peers.h"
+#include "raftcore/node/requests/forwardresults.h"
 
 #include <algorithm>
 #include <utility>

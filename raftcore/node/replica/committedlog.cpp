@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/assertions.h"
 #include "raftcore/node/keyvaluemachine.h"
+#include "raftcore/node/replica/entrymarks.h"
 #include "raftcore/wire/encoder.h"
 
 #include <algorithm>
@@ -25,8 +26,7 @@ bool CommittedLog::isAppended(const AnyEntry& entry) const
         return false;
     if (m_mode == Mode::Lab)
         return !entry.data.starts_with("get ") || !KeyValueMachine::isCommand(entry.data);
-    return !entry.client.starts_with(adminClientPrefix)
-        && !(entry.session.isZero() && entry.acknowledged == queryMark);
+    return !entry.client.starts_with(adminClientPrefix) && !entrymark::isQuery(entry);
 }
 
 bool CommittedLog::isValue(const ForwardedEntry& entry) const

@@ -48,8 +48,6 @@ public:
     // The data of admin entries.
     static constexpr std::string_view plainLogOrder = "plain-log", trimOrder = "trim ";
     static constexpr std::string_view agreedMark = " agreed"; // at the end of the client's name; see Seen
-    // Outside a session, this value of Entry::acknowledged marks the query of a read.
-    static constexpr std::uint64_t queryMark = 1;
 
     explicit CommittedLog(Mode mode) : m_mode(mode) { }
     Mode mode() const { return m_mode; }

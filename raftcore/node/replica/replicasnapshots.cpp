@@ -8,18 +8,18 @@
 namespace raft {
 
 // One input, and the snapshots that it asks for: the machine is handed them behind everything that belongs to it.
-void Replica::run(Time now, const Input& input, ReplicaHost& host)
+void Replica::run(const Input& input)
 {
-    m_raft.step(now, input, m_effects);
-    carryOut(host);
+    m_raft.step(m_now, input, m_effects);
+    carryOut();
     while (m_made) {
-        m_raft.step(now, SnapshotMade{std::exchange(m_made, nullptr)}, m_effects);
-        carryOut(host);
+        m_raft.step(m_now, SnapshotMade{std::exchange(m_made, nullptr)}, m_effects);
+        carryOut();
     }
 }
 
 // §7: the state as it is after the last entry that was applied.
-void Replica::makeSnapshot(const MakeSnapshot& make, ReplicaHost& host)
+void Replica::makeSnapshot(const MakeSnapshot& make)
 {
     auto snapshot = std::make_shared<Snapshot>();
     snapshot->index = make.index;
@@ -28,52 +28,35 @@ void Replica::makeSnapshot(const MakeSnapshot& make, ReplicaHost& host)
     snapshot->configurationIndex = make.configurationIndex;
     snapshot->stateHash = stateHash();
     auto encode = encodeStateLater(*m_machine, m_sessions, m_committed.encodeLater(m_raft.log(), make.index));
-    m_made = host.makeSnapshot([snapshot, encode = std::move(encode)]() -> SnapshotPtr {
+    m_made = m_host->makeSnapshot([snapshot, encode = std::move(encode)]() -> SnapshotPtr {
         snapshot->data = encode();
         snapshot->crc = crc32(snapshot->data);
         return snapshot;
     });
 }
 
-// What the snapshot covers is never applied here one by one: who waits for it is answered from the session table,
-// or learns that nobody knows. A state that this program cannot read, or that is another one than was announced, is
-// no state to go on with.
-void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
+// A state that this program cannot read, or that is another one than was announced, is no state to go on with.
+void Replica::restore(const RestoreSnapshot& restored)
 {
     const Snapshot& snapshot = *restored.snapshot;
     const std::string which = "the snapshot up to entry " + std::to_string(snapshot.index.value());
     CommittedLog former = m_committed;
     SessionTable formerSessions = m_sessions;
     if (!m_committed.restore(restored.snapshot) || !restoreState(snapshot.data, *m_machine, m_sessions))
-        return host.failed(which + " holds no state that this state machine can read"
+        return m_host->failed(which + " holds no state that this state machine can read"
                            + (isEmbedded() ? "; give this node its cluster's option stateMachine, and if it has run without that, a new file and lostFile" : ""));
     if (stateHash() != snapshot.stateHash)
-        return host.failed(which + " made another state than the one that it was taken of");
+        return m_host->failed(which + " made another state than the one that it was taken of");
     if (!restored.from.isEmpty())
         rescueKeptEntries(std::move(former), std::move(formerSessions), snapshot);
     else if (SnapshotPtr amended = m_committed.rescueFromOwnLog(m_raft.log()))
         m_raft.amendSnapshot(std::move(amended));
-    noteHidden(snapshot.term);
+    m_own.noteHidden(snapshot.term);
     m_applied = snapshot.index;
     m_appliedTerm = snapshot.term;
-    answerLateReads(host);
-    for (auto it = m_pending.begin(); it != m_pending.end();) {
-        if (const auto each = it++; isEmbedded() || each->second.followsLeader)
-            acceptIfDone(each, host);
-    }
-    while (!m_awaited.empty() && m_awaited.begin()->first <= m_applied) {
-        const auto [index, id] = *m_awaited.begin();
-        m_awaited.erase(m_awaited.begin());
-        const auto it = m_pending.find(id);
-        if (it == m_pending.end() || it->second.stage != Stage::Appended || it->second.awaits != index)
-            continue; // given up meanwhile, or asked again
-        it->second.mayBeDone = true;
-        if (isRepeatable(it->second))
-            waitAgain(it);
-        else
-            reject(it, why::TimedOut{}, RequestRejected::Class::OutcomeUnknown, host);
-    }
-    refuseOverwritten(host);
+    m_own.answerLateReads();
+    m_requests.snapshotRestored();
+    m_own.refuseOverwritten();
 }
 
 // The snapshot has replaced the log, in which there may have been kept entries that were not applied yet. If the leader

@@ -5,6 +5,7 @@
 
 #include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/node/replica/replica.h"
+#include "raftcore/node/requests/forwardresults.h"
 
 #include <deque>
 #include <map>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The corners of raftcore/node/requests/resending.cpp, step by step. answers_test has whole runs.
+// The corners of raftcore/node/clients/resending.cpp, step by step. answers_test has whole runs.
 #include "raftcore/consensus/ruleset.h"
 #include "tests/raftcore/node/desk.h"
 #include "tests/support/testclass.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/node/requests/forwardhistory.h"
+#include "raftcore/node/followers/forwardhistory.h"
 
 namespace raft {
 

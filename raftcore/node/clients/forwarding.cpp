@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: MIT
+// One try at a leader: the forward, and what its result means.
+#include "raftcore/node/clients/ownrequests.h"
+#include "raftcore/node/requests/forwardresults.h"
+
+namespace raft {
+
+void OwnRequests::heardLeader(const NodeId& leader)
+{
+    m_heardFrom = leader;
+    m_heardAt = now();
+}
+
+// A leader that is silent for an election timeout may be gone, and what it is asked then is answered by nobody. So the request
+// waits for the leader's next word, or for the next leader.
+bool OwnRequests::forwardToLeader(OpenRequest& pending)
+{
+    const OwnClient::Try& last = pending.own().lastTry;
+    const bool isHeard = raft().leader() == m_heardFrom && now() - m_heardAt < raft().options().electionTimeoutMin;
+    if (!isHeard || (last.leader == m_heardFrom && last.term == raft().currentTerm()))
+        return false;
+    pending.stage = stage::Forwarded{guardFor(pending)};
+    send(pending, m_heardFrom);
+    return true;
+}
+
+void OwnRequests::send(OpenRequest& pending, const NodeId& leader)
+{
+    OwnClient::Try& last = pending.own().lastTry;
+    Forward message;
+    message.isResent = pending.mayBeResent() && last.number != 0;
+    // A leader answers a number once, so another leadership is asked under another number.
+    if (last.number == 0) {
+        last.number = pending.id;
+    } else if (last.leader != leader || last.term != raft().currentTerm()) {
+        m_numbers.erase(last.number);
+        last.number = requests().newNumber();
+        m_numbers.emplace(last.number, pending.id);
+    }
+    last.leader = leader;
+    pending.own().noteTryIn(raft().currentTerm());
+    message.term = last.term;
+    message.request = last.number;
+    if (pending.isThroughLog()) {
+        putBatch(pending, message);
+        if (pending.session.isZero())
+            watch(pending);
+    } else if (const auto* read = pending.asks<ReadRequest>()) {
+        message.op = ForwardOp::Read;
+        message.mode = read->mode;
+        message.query = read->query;
+    } else {
+        message.op = ForwardOp::Range;
+        message.from = firstToFetch(pending);
+        message.to = pending.asks<RangeRequest>()->to;
+    }
+    auto& forwarded = std::get<stage::Forwarded>(pending.stage);
+    forwarded.sentAt = now();
+    forwarded.remindedIn.reset();
+    if (pending.mayBeResent())
+        remindLater(pending, now());
+    else if (pending.isRepeatable())
+        requests().arm(now() + repeatAfter());
+    host().send(leader, std::move(message));
+}
+
+void OwnRequests::putBatch(const OpenRequest& pending, Forward& message) const
+{
+    message.op = ForwardOp::Append;
+    message.entries = pending.entries;
+    if (const auto& guard = std::get<stage::Forwarded>(pending.stage).guard) {
+        message.prevLogIndex = guard->lastIndex;
+        message.prevLogTerm = guard->lastTerm;
+    } else if (const auto* append = pending.asks<AppendRequest>()) {
+        message.prevLogIndex = append->prevLogIndex;
+        message.prevLogTerm = append->prevLogTerm;
+        // Only index 0 has term 0, and a datagram cannot say otherwise. It names another entry that no log has.
+        if (requests().isConditional(pending) && append->prevLogIndex && append->prevLogTerm
+            && append->prevLogIndex->isZero() != append->prevLogTerm->isZero()) {
+            message.prevLogIndex = Index(Index::limit - 1);
+            message.prevLogTerm.reset();
+        }
+    }
+}
+
+void OwnRequests::watch(OpenRequest& pending)
+{
+    if (!std::exchange(pending.own().isWatched, true))
+        m_watched.emplace(pending.entries.back().serial, pending.id);
+}
+
+// A read or its answer may have been lost. The leader does not remember reads, so no reminder can tell.
+void OwnRequests::repeatReads()
+{
+    if (m_repeatable == 0)
+        return;
+    for (auto& [id, pending] : requests().all()) {
+        const auto* forwarded = std::get_if<stage::Forwarded>(&pending.stage);
+        if (forwarded == nullptr || !pending.isRepeatable() || pending.mayBeResent())
+            continue;
+        if (now() - forwarded->sentAt >= repeatAfter())
+            send(pending, pending.own().lastTry.leader);
+        else
+            requests().arm(forwarded->sentAt + repeatAfter());
+    }
+}
+
+// ---------------------------------------------------------------- the leader's result
+
+void OwnRequests::takeResult(const NodeId& from, const ForwardResult& result)
+{
+    const auto renumbered = m_numbers.find(result.request);
+    OpenRequest* const found = requests().find(renumbered != m_numbers.end() ? renumbered->second : result.request);
+    if (found == nullptr || !found->isOwn() || found->own().lastTry.leader != from || found->own().lastTry.number != result.request)
+        return; // It was answered, given up, or never asked.
+    OpenRequest& pending = *found;
+    // A former leader's acceptance is as good as any.
+    const bool isLateAcceptance = pending.followsLeader() && pending.is<stage::Waiting>() && result.ok;
+    if (!pending.is<stage::Forwarded>() && !isLateAcceptance)
+        return;
+    if (result.reason == ForwardResult::notReceived)
+        resendAsAsked(pending, result);
+    else if (pending.asks<RangeRequest>() != nullptr)
+        takePiece(pending, result);
+    else if (result.ok && result.reason == resultTooLarge && !isOld(OldBehavior::BlockingRecovery))
+        awaitOwnResult(pending, result);
+    else if (result.ok)
+        takeAcceptance(pending, result);
+    else
+        takeRejection(pending, result);
+}
+
+void OwnRequests::takeAcceptance(OpenRequest& pending, const ForwardResult& result)
+{
+    RequestAccepted accepted;
+    accepted.lastIndex = result.lastIndex;
+    accepted.result = result.result;
+    if (pending.isThroughLog())
+        accepted.entries = pending.entriesIn(termOfBatch(result, pending.own().lastTry.term));
+    else
+        accepted.mode = result.mode;
+    requests().accept(pending, std::move(accepted));
+}
+
+void OwnRequests::takeRejection(OpenRequest& pending, const ForwardResult& result)
+{
+    const Why why = whyOfForward(result);
+    // It was certainly not done, so another leader may be asked, once one is known.
+    const bool isElsewhere = std::holds_alternative<why::NotLeader>(why) || std::holds_alternative<why::LeaderChanged>(why)
+        || (std::holds_alternative<why::Overwritten>(why) && (pending.isRepeatable() || pending.followsLeader()));
+    if (!result.unknown && isElsewhere) {
+        requests().waitAgain(pending);
+        return requests().dispatch();
+    }
+    if (pending.followsLeader() && result.unknown && std::holds_alternative<why::TimedOut>(why))
+        return; // This node's own log may still tell.
+    if (const auto* moved = std::get_if<why::LogMoved>(&why); moved != nullptr && requests().isConditional(pending))
+        return requests().refuseAsMoved(pending, moved->lastIndex, moved->lastTerm, result.mode && !result.unknown);
+    if (result.unknown && pending.changesState())
+        requests().reject(pending, why, RequestRejected::Class::OutcomeUnknown);
+    else
+        requests().refuse(pending, why);
+}
+
+} // namespace raft
