@@ -142,7 +142,8 @@ struct ForwardedEntry {
     friend bool operator==(const ForwardedEntry&, const ForwardedEntry&) = default;
 };
 
-enum class ForwardOp : std::uint8_t { Append, Range, Read };
+// Find asks any node whether a batch is among the committed entries `from` … `to`. `entries` has its last one, without data.
+enum class ForwardOp : std::uint8_t { Append, Range, Read, Find };
 
 struct Forward {
     Term term;            // the term in which the receiver is believed to lead; it answers in no other
@@ -155,12 +156,16 @@ struct Forward {
     ReadMode mode = ReadMode::ReadIndex;  // read
     std::string query;                    // read: as the state machine understands it
     bool isResent = false;                // append: it was forwarded before. This only informs people.
+    // Append: the sender's forward that must be taken first, or 0. The leader takes none with a lower number afterwards.
+    std::optional<std::uint64_t> after{};
+    Term firstTerm{};                     // find: in which the batch was first tried
     friend bool operator==(const Forward&, const Forward&) = default;
 };
 
 struct ForwardResult {
     // This reason is no answer yet. The leader was reminded of a forward that it has never seen, and asks for it.
     static constexpr std::string_view notReceived = "not-received";
+    static constexpr std::string_view notFound = "not-found"; // answers ForwardOp::Find
 
     Term term;
     std::uint64_t request = 0;

@@ -30,6 +30,8 @@ enum class OldBehavior : std::uint8_t {
     ForwardsOnce,
     // A follower keeps the entries that it knows to be committed, even if a line is changed or a safety rule is off.
     KeepsCommitted,
+    // A node's appends can overtake each other, and the outcome of one that a snapshot may hold stays unknown.
+    Unordered,
 };
 
 struct OldBehaviorInfo {
@@ -47,6 +49,7 @@ inline constexpr std::array oldBehaviors{
     OldBehaviorInfo{OldBehavior::UnconfirmedRefusals, "trueRefusalsFrom"},
     OldBehaviorInfo{OldBehavior::ForwardsOnce, "resendsFrom"},
     OldBehaviorInfo{OldBehavior::KeepsCommitted, "overwritesFrom"},
+    OldBehaviorInfo{OldBehavior::Unordered, "orderedFrom"},
 };
 
 // For each old behavior, the first event of a run at which the nodes no longer have it.

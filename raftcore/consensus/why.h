@@ -28,7 +28,7 @@ struct Why : std::variant<
     why::BadMembers, why::CatchUpFailed, why::CaughtUp, why::ConfigurationChanged, why::NotMember, why::Asked,
     why::LogSize, why::FollowerBehind, why::SnapshotDamaged, why::NothingToSnapshot, why::SessionUnknown,
     why::LeaseExpired, why::LeaderChanged, why::Retried, why::TooManyWaiting,
-    why::CrashedAt, why::DiskReplaced, why::RestOnItsWay, why::LeaderUnknown, why::Unknown> {
+    why::CrashedAt, why::DiskReplaced, why::RestOnItsWay, why::LeaderUnknown, why::Unknown, why::OutOfOrder> {
     RAFT_SEALED_VARIANT(Why)
     RAFT_SEALED_EQUALITY(Why)
 };

@@ -5,9 +5,9 @@ raftarium_library(raftcore_node
     replica/committedlog.cpp replica/committedlogsnapshots.cpp replica/logarchive.cpp replica/nodeevents.cpp
     replica/replica.cpp replica/replicasnapshots.cpp replica/sessiontable.cpp replica/snapshotcodec.cpp
     requests/conditions.cpp requests/forwardresults.cpp requests/outcomes.cpp requests/ranges.cpp requests/requests.cpp
-    clients/fetching.cpp clients/forwarding.cpp clients/ownrequests.cpp clients/ownresults.cpp clients/reminders.cpp
-    clients/resending.cpp
-    followers/forwardedrequests.cpp followers/forwardhistory.cpp
+    clients/fetching.cpp clients/forwarding.cpp clients/inquiries.cpp clients/ordering.cpp clients/ownrequests.cpp
+    clients/ownresults.cpp clients/reminders.cpp clients/resending.cpp
+    followers/forwardedrequests.cpp followers/forwardhistory.cpp followers/recentbatches.cpp followers/turns.cpp
   SOURCES
     raftnode.cpp
     embedded/embeddednode.cpp embedded/embeddednodehost.cpp embedded/noderecorder.cpp embedded/readerthreads.cpp

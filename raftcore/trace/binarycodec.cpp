@@ -22,6 +22,7 @@ constexpr std::uint8_t inSession = 0x80;   // … and this bit, when `session` a
 constexpr std::uint8_t withSource = 0x80;  // added to an event's kind when a source line follows its node
 // The event hash covers these bytes, so the fields that were added later take no room where they are unset.
 constexpr std::uint8_t resent = 0x80;              // added to a forward's operation
+constexpr std::uint8_t ordered = 0x40;             // likewise, if `after` follows its fields
 constexpr std::uint64_t withReminder = UINT64_MAX; // stands for `rejoining`, which then follows with `awaited`
 
 } // namespace
@@ -130,10 +131,12 @@ void BinaryEncoder::put(const T& value)
     } else if constexpr (std::is_same_v<T, Forward>) {
         visitFields(value, [&](std::string_view, const auto& member) {
             if constexpr (std::is_same_v<decltype(member), const ForwardOp&>)
-                m_out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(member) | (value.isResent ? resent : 0U)));
+                m_out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(member) | (value.isResent ? resent : 0U) | (value.after ? ordered : 0U)));
             else
                 put(member);
         });
+        if (value.after)
+            put(*value.after);
     } else if constexpr (std::is_same_v<T, AdminGiven>) {
         putFields(value);
         if (value.what == DataCenters::word)
@@ -321,12 +324,16 @@ void BinaryDecoder::take(T& value)
         visitFields(value, [&](std::string_view, auto& member) {
             if constexpr (std::is_same_v<decltype(member), ForwardOp&>) {
                 const unsigned operation = byte();
-                member = static_cast<ForwardOp>(operation & ~unsigned{resent});
+                member = static_cast<ForwardOp>(operation & ~unsigned{resent | ordered});
                 value.isResent = (operation & resent) != 0;
+                if ((operation & ordered) != 0)
+                    value.after.emplace();
             } else {
                 take(member);
             }
         });
+        if (value.after)
+            take(*value.after);
     } else if constexpr (AnyRequested<T>) {
         value = T(); // not all fields follow
         takeFields(value);

@@ -70,6 +70,10 @@ constexpr void visitFields(T& object, Visit&& visit)
         visit("prev_log_index", object.prevLogIndex);
         visit("prev_log_term", object.prevLogTerm);
         break;
+    case ForwardOp::Find:
+        visit("entries", object.entries);
+        visit("first_term", object.firstTerm);
+        [[fallthrough]];
     case ForwardOp::Range:
         visit("from", object.from);
         visit("to", object.to);

@@ -209,7 +209,12 @@ void JsonIn::object(const Json& json, Message& out)
     else
         later("the message " + trace::quoted(type));
     std::visit(Overloaded{[&](FollowerReply auto& reply) { member(json, "numbers", reply.awaited); },
-                          [&](Forward& forward) { member(json, "resent", forward.isResent); }, [](auto&) {}},
+                          [&](Forward& forward) {
+                              member(json, "resent", forward.isResent);
+                              if (find(json, "after") != nullptr)
+                                  member(json, "after", forward.after.emplace());
+                          },
+                          [](auto&) {}},
                out);
 }
 

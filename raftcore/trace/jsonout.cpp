@@ -246,6 +246,8 @@ void JsonOut::messageMembers(const Forward& m)
     messageMembers<Forward>(m);
     if (m.isResent)
         member("resent", true);
+    if (m.after)
+        member("after", *m.after);
 }
 
 void JsonOut::messageMembers(const EntriesRejected& m)

@@ -83,6 +83,8 @@ struct Wording<ForwardOp> {
             return ForwardOp::Append;
         if (text == "range")
             return ForwardOp::Range;
+        if (text == "find")
+            return ForwardOp::Find;
         return text == "read" ? std::optional(ForwardOp::Read) : std::nullopt;
     }
     static constexpr Words words = Words::Open;
@@ -137,7 +139,7 @@ template <class Enum>
 std::string_view wordOf(Enum value)
 {
     if constexpr (std::is_same_v<Enum, ForwardOp>)
-        return value == ForwardOp::Append ? "append" : value == ForwardOp::Range ? "range" : "read";
+        return std::array{"append", "range", "read", "find"}.at(static_cast<std::size_t>(value));
     else
         return toString(value);
 }

@@ -337,12 +337,17 @@ Message readForward(BodyReader& in, const Parsed& parsed)
     m.term = in.term(BodyKey::Term, 1);
     m.request = in.number(BodyKey::Request);
     const std::string_view op = in.text(BodyKey::Op);
-    if (op == "range") {
-        m.op = ForwardOp::Range;
+    if (op == "range" || op == "find") {
+        m.op = op == "range" ? ForwardOp::Range : ForwardOp::Find;
         m.from = in.index(BodyKey::From);
         m.to = in.index(BodyKey::To);
         if (m.from.isZero() || m.to < m.from)
             in.refuse(Cause::BadIndex, "a range must begin at 1 or later and not end before it begins");
+        if (m.op == ForwardOp::Range)
+            return m;
+        m.firstTerm = in.term(BodyKey::FirstTerm, 1);
+        if (!in.rejection())
+            m.entries = readForwarded(in, parsed);
         return m;
     }
     if (op == "read") {
@@ -352,8 +357,10 @@ Message readForward(BodyReader& in, const Parsed& parsed)
         return m;
     }
     if (op != "append")
-        in.refuse(Cause::BadField, "\"op\" is " + printable(op) + R"(, not "append", "range" or "read")");
+        in.refuse(Cause::BadField, "\"op\" is " + printable(op) + R"(, not "append", "range", "read" or "find")");
     m.isResent = in.flagOrFalse(BodyKey::Resent);
+    if (in.has(BodyKey::After))
+        m.after = in.number(BodyKey::After);
     if (in.has(BodyKey::PrevLogIndex))
         m.prevLogIndex = in.index(BodyKey::PrevLogIndex);
     if (in.has(BodyKey::PrevLogTerm))

@@ -157,6 +157,11 @@ public:
             number(R"(,"op":"range","from":)", m.from);
             number(R"(,"to":)", m.to);
             return;
+        case ForwardOp::Find:
+            number(R"(,"op":"find","from":)", m.from);
+            number(R"(,"to":)", m.to);
+            number(R"(,"first_term":)", m.firstTerm);
+            return entries(m.entries);
         case ForwardOp::Read:
             m_out.append(R"(,"op":"read","mode":")").append(toString(m.mode)).append(1, '"');
             appendBytes(m_out, ",", "query", m.query);
@@ -167,6 +172,8 @@ public:
         m_out += R"(,"op":"append")";
         if (m.isResent)
             flag(R"(,"resent":)", true);
+        if (m.after)
+            number(R"(,"after":)", *m.after);
         if (m.prevLogIndex)
             number(R"(,"prev_log_index":)", *m.prevLogIndex);
         if (m.prevLogTerm)

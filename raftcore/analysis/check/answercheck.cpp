@@ -146,7 +146,7 @@ void AnswerCheck::on(NodeIndex place, const trace::PacketSent& sent)
         reply != nullptr && nodeAt(place).open > 0) {
         m_replies.emplace(sent.id, Reply{place, reply->term, nodeAt(place).heardEvent});
     } else if (const auto* forward = std::get_if<Forward>(&sent.msg);
-               forward != nullptr && !forward->entries.empty()) {
+               forward != nullptr && forward->op == ForwardOp::Append && !forward->entries.empty()) {
         nodeAt(place).forwardEvent = m_world.n;
         const auto open =
             m_open.find({m_world.client(forward->entries.front().client), forward->entries.front().serial});

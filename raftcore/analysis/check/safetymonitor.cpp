@@ -10,6 +10,7 @@
 #include "raftcore/analysis/check/logcheck.h"
 #include "raftcore/analysis/check/membershipcheck.h"
 #include "raftcore/analysis/check/observedmonitor.h"
+#include "raftcore/analysis/check/ordercheck.h"
 #include "raftcore/analysis/check/packetledger.h"
 #include "raftcore/analysis/check/readcheck.h"
 #include "raftcore/analysis/check/snapshotcheck.h"
@@ -34,10 +35,11 @@ constexpr auto runsCode = []<class T>(const T&) {
 
 class SafetyMonitor::Impl {
 public:
-    explicit Impl(const trace::Header& header) : world(header), answers(world, header) {}
+    explicit Impl(const trace::Header& header) : world(header), answers(world, header), order(world, header) {}
 
     World world;
     AnswerCheck answers;
+    OrderCheck order;
     LifeCheck life{world};
     ElectionCheck election{world};
     LogCheck log{world};
@@ -58,6 +60,7 @@ public:
         current = &event;
         visitSealed([&](const auto& body) { handle(event.node, body); }, event.body);
         answers.observe(event);
+        order.observe(event);
         current = nullptr;
     }
 

@@ -99,6 +99,8 @@ Text Narrator::message(const Message& msg)
             [&](const Forward& m) {
                 if (m.op == ForwardOp::Range)
                     return tr("%1 · entries %2 to %3").arg(name, text::of(m.from), text::of(m.to));
+                if (m.op == ForwardOp::Find)
+                    return tr("%1 · is the request among entries %2 to %3?").arg(name, text::of(m.from), text::of(m.to));
                 if (m.op == ForwardOp::Read)
                     return tr("%1 · read %2 · %3").arg(name, text::data(m.query), readMode(m.mode));
                 if (!m.entries.empty() && m.entries.front().type == EntryType::Session)
@@ -110,6 +112,8 @@ Text Narrator::message(const Message& msg)
             [&](const ForwardResult& m) {
                 if (trace::asksForResend(msg))
                     return tr("%1 · the forwarded request has not arrived").arg(name);
+                if (m.reason == ForwardResult::notFound)
+                    return tr("%1 · the request is not among those entries").arg(name);
                 if (m.ok && m.term.isZero())
                     return tr("%1 · accepted").arg(name);
                 if (m.ok)

@@ -456,6 +456,10 @@ public:
             say(RAFT_TR_NOOP("a different entry, from term %1, was committed at index %2"), w.term, w.index),
             cite::paper("5.3")};
     }
+    Info operator()(const why::OutOfOrder&) const
+    {
+        return {say(RAFT_TR_NOOP("a later append at the same node took effect first"))};
+    }
     Info operator()(const why::NodeDown&) const { return {say(RAFT_TR_NOOP("the node is down"))}; }
     Info operator()(const why::NodeStopped&) const
     {

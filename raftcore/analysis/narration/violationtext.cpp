@@ -115,6 +115,10 @@ constexpr std::array requirements{
     Requirement{"answer-withheld",
                 RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
                                     "a node that reaches a leader tells its client what became of a write")},
+    Requirement{
+        "append-overtaken",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                            "the appends at one node take effect in the order in which they were sent")},
     Requirement{"two-leases",
                 RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "only one node holds a lease at a time")},
     Requirement{"compacted-before-durable",

@@ -78,6 +78,12 @@ struct TimedOut { // no answer in time; it may still happen
     friend bool operator==(const TimedOut&, const TimedOut&) = default;
 };
 
+struct OutOfOrder { // a later append at the same node has taken effect, so this one must not
+    static constexpr std::string_view code = "out-of-order";
+    static constexpr auto fields() { return std::tuple{}; }
+    friend bool operator==(const OutOfOrder&, const OutOfOrder&) = default;
+};
+
 struct Overwritten { // another leader's entry was committed in its place
     static constexpr std::string_view code = "overwritten";
     Index index;

@@ -5,9 +5,10 @@
 
 namespace raft {
 
-void OwnRequests::heardLeader(const NodeId& leader)
+void OwnRequests::heardLeader(const NodeId& leader, std::uint64_t round)
 {
     m_heardFrom = leader;
+    m_heardRound = round;
     m_heardAt = now();
 }
 
@@ -20,6 +21,7 @@ bool OwnRequests::forwardToLeader(OpenRequest& pending)
     if (!isHeard || (last.leader == m_heardFrom && last.term == raft().currentTerm()))
         return false;
     pending.stage = stage::Forwarded{guardFor(pending)};
+    noteTried(pending);
     send(pending, m_heardFrom);
     return true;
 }
@@ -29,21 +31,24 @@ void OwnRequests::send(OpenRequest& pending, const NodeId& leader)
     OwnClient::Try& last = pending.own().lastTry;
     Forward message;
     message.isResent = pending.mayBeResent() && last.number != 0;
-    // A leader answers a number once, so another leadership is asked under another number.
-    if (last.number == 0) {
+    // A leader answers a number once, so another leadership is asked under another number. The numbers of ordered
+    // forwards rise in the order in which they are sent.
+    if (last.number == 0 && (!pending.isOrdered || pending.id > m_newestNumber)) {
         last.number = pending.id;
-    } else if (last.leader != leader || last.term != raft().currentTerm()) {
+    } else if (last.number == 0 || last.leader != leader || last.term != raft().currentTerm()) {
         m_numbers.erase(last.number);
         last.number = requests().newNumber();
         m_numbers.emplace(last.number, pending.id);
     }
+    if (pending.isOrdered)
+        m_newestNumber = std::max(m_newestNumber, last.number);
     last.leader = leader;
     pending.own().noteTryIn(raft().currentTerm());
     message.term = last.term;
     message.request = last.number;
     if (pending.isThroughLog()) {
         putBatch(pending, message);
-        if (pending.session.isZero())
+        if (pending.session.isZero() || pending.isOrdered)
             watch(pending);
     } else if (const auto* read = pending.asks<ReadRequest>()) {
         message.op = ForwardOp::Read;
@@ -56,6 +61,7 @@ void OwnRequests::send(OpenRequest& pending, const NodeId& leader)
     }
     auto& forwarded = std::get<stage::Forwarded>(pending.stage);
     forwarded.sentAt = now();
+    forwarded.sentIn = m_heardRound;
     forwarded.remindedIn.reset();
     if (pending.mayBeResent())
         remindLater(pending, now());
@@ -68,6 +74,7 @@ void OwnRequests::putBatch(const OpenRequest& pending, Forward& message) const
 {
     message.op = ForwardOp::Append;
     message.entries = pending.entries;
+    message.after = predecessorOf(pending);
     if (const auto& guard = std::get<stage::Forwarded>(pending.stage).guard) {
         message.prevLogIndex = guard->lastIndex;
         message.prevLogTerm = guard->lastTerm;
@@ -111,9 +118,14 @@ void OwnRequests::takeResult(const NodeId& from, const ForwardResult& result)
 {
     const auto renumbered = m_numbers.find(result.request);
     OpenRequest* const found = requests().find(renumbered != m_numbers.end() ? renumbered->second : result.request);
-    if (found == nullptr || !found->isOwn() || found->own().lastTry.leader != from || found->own().lastTry.number != result.request)
+    if (found == nullptr || !found->isOwn())
         return; // It was answered, given up, or never asked.
     OpenRequest& pending = *found;
+    const OwnClient& own = pending.own();
+    if (own.inquiry && own.inquiry->number == result.request)
+        return takeFinding(pending, result);
+    if (own.lastTry.leader != from || own.lastTry.number != result.request)
+        return;
     // A former leader's acceptance is as good as any.
     const bool isLateAcceptance = pending.followsLeader() && pending.is<stage::Waiting>() && result.ok;
     if (!pending.is<stage::Forwarded>() && !isLateAcceptance)
@@ -128,6 +140,8 @@ void OwnRequests::takeResult(const NodeId& from, const ForwardResult& result)
         takeAcceptance(pending, result);
     else
         takeRejection(pending, result);
+    if (!isOld(OldBehavior::Unordered)) // Others may have waited for this one.
+        requests().dispatch();
 }
 
 void OwnRequests::takeAcceptance(OpenRequest& pending, const ForwardResult& result)

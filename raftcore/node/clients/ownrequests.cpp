@@ -78,8 +78,9 @@ std::optional<Why> OwnRequests::reasonToRefuse(const ClientRequest& request) con
                    request.body);
     if (!why)
         why = reasonOfSize(request);
-    if (!why && requests().all().size() >= options().maxRequests)
-        return why::TooManyWaiting{requests().all().size(), options().maxRequests};
+    if (const std::size_t waiting = requests().countFor(raft().id());
+        !why && waiting >= options().maxRequests)
+        return why::TooManyWaiting{waiting, options().maxRequests};
     return why;
 }
 
@@ -172,10 +173,16 @@ void OwnRequests::begin(OpenRequest& pending)
         pending.resend = OpenRequest::Resend::ToAnyLeader;
     if (pending.isRepeatable())
         ++m_repeatable;
+    pending.isOrdered =
+        pending.mayBeResent() && !pending.isAdministrative() && !isOld(OldBehavior::Unordered);
+    if (pending.isOrdered)
+        m_ordered.insert(m_ordered.end(), pending.id);
 }
 
-void OwnRequests::forget(const OpenRequest& pending)
+void OwnRequests::forget(OpenRequest& pending)
 {
+    endInquiry(pending);
+    m_ordered.erase(pending.id);
     const OwnClient& own = pending.own();
     m_numbers.erase(own.lastTry.number);
     if (pending.isRepeatable())
@@ -188,6 +195,7 @@ void OwnRequests::forget(const OpenRequest& pending)
 
 void OwnRequests::accept(const OpenRequest& ended, RequestAccepted accepted)
 {
+    noteDone(ended, accepted.lastIndex);
     if (const auto* read = ended.asks<ReadRequest>(); read != nullptr && read->mode == ReadMode::Log) {
         accepted.mode = ReadMode::Log;
         accepted.entries.clear();

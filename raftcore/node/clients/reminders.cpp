@@ -59,8 +59,11 @@ void OwnRequests::resendAsAsked(OpenRequest& pending, const ForwardResult& call)
 {
     if (!isWithPresentLeader(pending))
         return;
-    const std::optional<std::uint64_t> remindedIn = std::get<stage::Forwarded>(pending.stage).remindedIn;
-    if (remindedIn && roundOfCall(call) >= *remindedIn)
+    const auto& forwarded = std::get<stage::Forwarded>(pending.stage);
+    const std::uint64_t round = roundOfCall(call);
+    // The leader also calls for an ordered batch that no reminder has named, if a later one waits for it.
+    if ((forwarded.remindedIn && round >= *forwarded.remindedIn)
+        || (pending.isOrdered && round > forwarded.sentIn))
         send(pending, pending.own().lastTry.leader);
 }
 

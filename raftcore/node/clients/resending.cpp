@@ -25,16 +25,28 @@ void OwnRequests::askNewLeader()
         OwnClient& own = pending.own();
         if (m_leadership == Leadership{own.lastTry.leader, own.lastTry.term})
             continue;
-        // A deposed leader waits for the fate of its own entry, and tells its client if that was overwritten.
-        if (pending.followsLeader() && (pending.is<stage::Forwarded>() || pending.isRepeatable())) {
-            own.unansweredTerm = own.lastTry.term;
-            pending.mayBeDone = pending.mayBeDone || own.lastTry.isHidden;
-            requests().waitAgain(pending);
+        // In the Lab, a deposed leader waits for the fate of its own entry; see Requests::overwritten().
+        if (pending.followsLeader()
+            && (pending.is<stage::Forwarded>() || pending.isRepeatable() || isEmbedded())) {
+            leaveInDoubt(pending);
         } else if (pending.isRepeatable()) {
             pending.mayBeDone = true;
             requests().waitAgain(pending);
         }
     }
+}
+
+void OwnRequests::leaveInDoubt(OpenRequest& pending)
+{
+    OwnClient& own = pending.own();
+    if (const auto* appended = std::get_if<stage::Appended>(&pending.stage);
+        appended != nullptr && pending.isOrdered) {
+        watch(pending);
+        own.copy = {appended->last, appended->term};
+    }
+    own.unansweredTerm = own.lastTry.term;
+    pending.mayBeDone = pending.mayBeDone || own.lastTry.isHidden;
+    requests().waitAgain(pending);
 }
 
 bool OwnRequests::isWithPresentLeader(const OpenRequest& pending) const
@@ -44,8 +56,10 @@ bool OwnRequests::isWithPresentLeader(const OpenRequest& pending) const
 
 bool OwnRequests::isInDoubt(const OpenRequest& pending) const
 {
-    return pending.isOwn() && !pending.own().unansweredTerm.isZero()
-        && pending.own().unansweredTerm >= appliedTerm();
+    if (!pending.isOwn())
+        return false;
+    const OwnClient& own = pending.own();
+    return own.inquiry || (!own.unansweredTerm.isZero() && own.unansweredTerm >= appliedTerm());
 }
 
 // ---------------------------------------------------------------- copies in this node's log
@@ -75,29 +89,6 @@ bool OwnRequests::knowsLeadersPast() const
     return leads() || raft().log().lastTerm() == raft().currentTerm();
 }
 
-// The entries of a snapshot are never applied one by one, so this node cannot tell whether a copy is among them.
-void OwnRequests::noteHidden(Term snapshotTerm)
-{
-    for (auto& [id, pending] : requests().all()) {
-        if (!pending.followsLeader())
-            continue;
-        OwnClient& own = pending.own();
-        if (isInDoubt(pending) && own.firstTerm <= snapshotTerm)
-            pending.mayBeDone = true;
-        if (pending.isTried() && own.lastTry.term <= snapshotTerm)
-            own.lastTry.isHidden = true;
-    }
-}
-
-// If only a snapshot can hold the batch now, no wait will tell.
-bool OwnRequests::giveUpIfHidden(OpenRequest& pending)
-{
-    const bool isHidden = !pending.isRepeatable() && pending.mayBeDone && !isInDoubt(pending);
-    if (isHidden)
-        requests().reject(pending, why::TimedOut{}, RequestRejected::Class::OutcomeUnknown);
-    return isHidden;
-}
-
 // ---------------------------------------------------------------- the next try
 
 // Without a no-op, this node's log does not show where the new leader's earlier entries end. The batch then gets a
@@ -109,9 +100,16 @@ bool OwnRequests::mayGuard(const OpenRequest& pending) const
         && !requests().isConditional(pending) && std::ranges::any_of(pending.entries, isValue);
 }
 
+// A session skips a second copy, so its batch needs no care, unless the leader may have a later one.
+bool OwnRequests::needsLeadersPast(const OpenRequest& pending)
+{
+    return !knowsLeadersPast()
+        && ((isInDoubt(pending) && !pending.isRepeatable()) || laterThan(pending).inDoubt > pending.id);
+}
+
 std::optional<stage::Forwarded::Guard> OwnRequests::guardFor(const OpenRequest& pending)
 {
-    if (pending.isRepeatable() || !isInDoubt(pending) || knowsLeadersPast())
+    if (!needsLeadersPast(pending))
         return std::nullopt;
     m_guardedIn = raft().currentTerm();
     return stage::Forwarded::Guard{raft().log().lastIndex(), raft().log().lastTerm()};
@@ -124,20 +122,26 @@ bool OwnRequests::isTooFarAhead(const OpenRequest& pending) const
         return false;
     const OpenRequest& oldest = requests().oldestOf(pending.session);
     const bool isInOwnLog = oldest.is<stage::Proposed>() || oldest.is<stage::Appended>();
-    return !isInOwnLog && oldest.entries.back().serial < pending.entries.back().serial
+    const bool waitsBehindIt = pending.isOrdered && oldest.id > pending.id; // It is a retry.
+    return !isInOwnLog && !waitsBehindIt && oldest.entries.back().serial < pending.entries.back().serial
         && pending.entries.back().serial - oldest.entries.front().serial >= SessionTable::window;
 }
 
-bool OwnRequests::mayTry(const OpenRequest& pending) const
+bool OwnRequests::mayTry(const OpenRequest& pending)
 {
-    if ((std::get<stage::Waiting>(pending.stage).awaitsCertainty && isInDoubt(pending))
-        || isTooFarAhead(pending))
+    if (pending.isOrdered && m_dispatch.isBlocked)
         return false;
-    if (pending.isRepeatable()) // Its session skips a second copy.
+    if (!pending.followsLeader())
         return true;
-    if (pending.mayBeDone) // A snapshot may hold it.
+    if (pending.own().inquiry
+        || (std::get<stage::Waiting>(pending.stage).awaitsCertainty && isInDoubt(pending)))
         return false;
-    return !isInDoubt(pending) || (!holdsCopy(pending) && (knowsLeadersPast() || mayGuard(pending)));
+    if (isTooFarAhead(pending) || laterThan(pending).placed > pending.id)
+        return false;
+    // A snapshot or this node's log may hold it.
+    if (!pending.isRepeatable() && (pending.mayBeDone || (isInDoubt(pending) && holdsCopy(pending))))
+        return false;
+    return !needsLeadersPast(pending) || mayGuard(pending);
 }
 
 // A refusal is of one try. It says nothing about an earlier one, and the client has not asked for a guard. In these cases,
@@ -173,14 +177,18 @@ bool OwnRequests::needsNoOp() const
 
 // Terms never fall along a log. So once an entry of a later term is committed, what this node appended as a leader and
 // has not applied is gone, even if the new log is still too short to reach its index.
-void OwnRequests::refuseOverwritten()
+bool OwnRequests::isOverwritten(const OpenRequest& pending) const
+{
+    const auto* appended = std::get_if<stage::Appended>(&pending.stage);
+    return appended != nullptr && pending.followsLeader() && !pending.own().inquiry
+        && appended->term < appliedTerm();
+}
+
+void OwnRequests::settleOverwritten()
 {
     for (auto it = requests().all().begin(); it != requests().all().end();) {
-        OpenRequest& pending = (it++)->second;
-        const auto* appended = std::get_if<stage::Appended>(&pending.stage);
-        if (pending.followsLeader() && !pending.isRepeatable() && appended != nullptr
-            && appended->term < appliedTerm())
-            requests().refuse(pending, why::Overwritten{appliedIndex(), appliedTerm()});
+        if (OpenRequest& pending = (it++)->second; !pending.isRepeatable() && isOverwritten(pending))
+            requests().overwritten(pending, {appliedIndex(), appliedTerm()});
     }
 }
 

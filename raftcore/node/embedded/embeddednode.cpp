@@ -68,6 +68,8 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     options.hasUniqueSerials = true;    // each start has a client name of its own
     options.waitsForFirstCommit = true; // which gives the cluster its identity
     options.logMode = m_options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store;
+    options.maxProposedBytes = options.raft.maxUncommittedBytes / 2; // Raft counts them encoded.
+    options.recentBatches = 2 * options.maxRequests;
     options.maxLogBytes = m_options.maxLogBytes;
     RaftOptions& raft = options.raft;
     raft.appliesInBulk = true;

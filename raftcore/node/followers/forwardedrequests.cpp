@@ -9,20 +9,58 @@ namespace raft {
 void ForwardedRequests::take(const ForwardHistory::Sender& from, Incarnation incarnation,
                              const Forward& message)
 {
+    if (message.op == ForwardOp::Find)
+        return answerFind(from.node, message);
     std::optional<OpenRequest> pending = pendingOf(message);
     if (!pending)
         return;
     pending->asker = Forwarder{from, incarnation, message.request, message.term};
-    if (message.op == ForwardOp::Append
-        && (mayHaveAppended(message.term) || !isFirstArrival(pending->forwarder())))
-        return;
-    if (const std::size_t waiting = requests().all().size(); waiting >= options().maxRequests) {
+    if (message.op != ForwardOp::Append)
+        enter(std::move(*pending));
+    else if (!mayHaveAppended(message.term))
+        takeAppend(std::move(*pending), message.after);
+}
+
+void ForwardedRequests::enter(OpenRequest pending)
+{
+    if (const std::size_t waiting = requests().countFor(pending.forwarder().sender.node);
+        waiting >= options().maxRequests) {
         ForwardResult result;
         putReason(result, why::TooManyWaiting{waiting, options().maxRequests});
-        return reply(*pending, std::move(result));
+        return reply(pending, std::move(result));
     }
-    requests().enter(std::move(*pending));
-    requests().dispatch();
+    requests().enter(std::move(pending));
+    m_hasEntered = true;
+}
+
+void ForwardedRequests::dispatch()
+{
+    if (std::exchange(m_hasEntered, false))
+        requests().dispatch();
+}
+
+// A node that cannot tell says nothing, and leaves the answer to another.
+void ForwardedRequests::answerFind(const NodeId& from, const Forward& question)
+{
+    if (question.entries.empty())
+        return;
+    ForwardResult result;
+    result.term = raft().currentTerm();
+    result.request = question.request;
+    if (const RecentBatches::Batch* batch = m_recent.find(question)) {
+        if (wire::encodedResultSize(batch->result)
+            > std::max(options().maxResultBytes, 2 * options().maxBatchBytes))
+            return;
+        result.ok = true;
+        result.lastIndex = batch->last;
+        result.result = batch->result;
+        putTermOfBatch(result, batch->term);
+    } else if (appliedIndex() >= question.to && m_recent.knowsAll(question)) {
+        result.reason = ForwardResult::notFound;
+    } else {
+        return;
+    }
+    host().send(from, std::move(result));
 }
 
 // What a forward asks for, as a request of this node; nothing when no honest node can have sent it.
@@ -39,6 +77,8 @@ std::optional<OpenRequest> ForwardedRequests::pendingOf(const Forward& message) 
             return std::nullopt;
         pending.request.body = ReadRequest{message.query, message.mode};
         return pending;
+    case ForwardOp::Find:
+        return std::nullopt;
     case ForwardOp::Append:
         break;
     }
@@ -93,6 +133,7 @@ void ForwardedRequests::takeReminder(const ForwardHistory::Sender& from, Incarna
         else if (const ForwardResult* lost = m_history.lostAnswer(from, incarnation, number, round, m_round))
             host().send(from.node, *lost);
     }
+    callForMissing(from, incarnation, round, awaited);
 }
 
 // ---------------------------------------------------------------- results

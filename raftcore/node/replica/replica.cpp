@@ -9,7 +9,7 @@ namespace raft {
 Replica::Replica(ReplicaOptions options, const Restored& restored, DrawElectionTimeout draw,
                  std::unique_ptr<StateMachine> machine)
     : m_options(std::move(options)), m_raft(m_options.raft, restored, std::move(draw)), m_machine(std::move(machine)),
-      m_committed(m_options.logMode), m_requests(restored.incarnation), m_forwarded(m_raft.currentTerm())
+      m_committed(m_options.logMode), m_requests(restored.incarnation), m_forwarded(m_raft.currentTerm(), m_options.recentBatches)
 {
     m_committed.readNote(m_options.logNote);
 }
@@ -42,7 +42,7 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
         [&](const auto& body) {
             using Body = std::decay_t<decltype(body)>;
             if constexpr (std::is_same_v<Body, AppendEntries> || std::is_same_v<Body, InstallSnapshot>)
-                m_own.heardLeader(from);
+                m_own.heardLeader(from, body.round);
             if constexpr (std::is_same_v<Body, Forward>)
                 m_forwarded.take({from, std::string(senderDisk)}, senderIncarnation, body);
             else if constexpr (std::is_same_v<Body, ForwardResult>)
@@ -58,6 +58,14 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
         },
         message);
     m_replacedLog = Log();
+    if (!m_options.gathersForwards)
+        m_forwarded.dispatch();
+}
+
+void Replica::proposeForwards(Time now, ReplicaHost& host)
+{
+    beginInput(now, host);
+    m_forwarded.dispatch();
 }
 
 void Replica::expire(Time now, Timer timer, ReplicaHost& host) { feed(now, TimerExpired{timer}, host); }
@@ -141,7 +149,9 @@ void Replica::feed(Time now, const Input& input, ReplicaHost& host)
     // Before it lost its disk, this node may have led any term up to the one in which it is readmitted.
     if (m_raft.hasForgotten() && !m_raft.options().has(OldBehavior::UnsafeRecovery))
         m_forwarded.mayHaveLed(m_raft.currentTerm());
+    m_forwarded.endTurnsIfDeposed();
     m_own.askNewLeader();
+    m_own.inquire();
     // A leader may have been found, lost or replaced: what waits for one is looked at again.
     m_requests.dispatch();
     if (m_raft.role() == Role::Leader && m_own.needsNoOp())
@@ -221,10 +231,13 @@ void Replica::apply(Index index, const Entry& entry)
     else if (entry.type == EntryType::Session)
         result.text = m_sessions.apply(index, entry);
     m_host->applied(index, entry.term, stateHash(), result.changes, standing != SessionTable::Standing::New);
+    const bool isOfClient = entry.type == EntryType::Session || (entry.type == EntryType::Command && !isAdminEntry(entry));
+    if (isOfClient && standing == SessionTable::Standing::New)
+        m_forwarded.recent().add(index, entry, result.text);
     m_requests.applied(index, entry, result.text, standing);
     m_own.noteApplied(index, entry, result.text);
     if (beginsTerm)
-        m_own.refuseOverwritten();
+        m_own.settleOverwritten();
     if (entry.more == 0)
         m_own.answerLateReads();
 }

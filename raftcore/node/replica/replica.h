@@ -28,6 +28,7 @@ public:
     // `senderDisk` may be left out where the incarnations of a node count on when it gets a new disk.
     void receive(Time now, const NodeId& from, Incarnation senderIncarnation, const Message& message,
                  ReplicaHost& host, std::string_view senderDisk = {});
+    void proposeForwards(Time now, ReplicaHost& host); // see ReplicaOptions::gathersForwards
     void expire(Time now, Timer timer, ReplicaHost& host);
     void durable(Time now, WriteToken token, ReplicaHost& host);
     void submit(Time now, std::vector<ClientRequest> requests, ReplicaHost& host); // at once: one write

@@ -51,12 +51,13 @@ void Replica::restore(const RestoreSnapshot& restored)
         rescueKeptEntries(std::move(former), std::move(formerSessions), snapshot);
     else if (SnapshotPtr amended = m_committed.rescueFromOwnLog(m_raft.log()))
         m_raft.amendSnapshot(std::move(amended));
-    m_own.noteHidden(snapshot.term);
+    m_own.noteHidden(snapshot);
+    m_forwarded.recent().skipTo(snapshot.index, snapshot.term);
     m_applied = snapshot.index;
     m_appliedTerm = snapshot.term;
     m_own.answerLateReads();
     m_requests.snapshotRestored();
-    m_own.refuseOverwritten();
+    m_own.settleOverwritten();
 }
 
 // The snapshot has replaced the log, in which there may have been kept entries that were not applied yet. If the leader

@@ -4,6 +4,7 @@
 // If the leader's own log allows the batch, it appends it at once, because a commit proves that log right. A refusal
 // commits nothing. So the leader first confirms its commit index as for a read (dissertation §6.4), and then judges by
 // the committed entries alone. While only uncommitted ones break its condition, the batch waits.
+#include "raftcore/node/clients/ownrequests.h"
 #include "raftcore/node/requests/requests.h"
 
 #include <algorithm>
@@ -59,6 +60,17 @@ bool Requests::refuseIfCertain(OpenRequest& pending)
     else
         return false;
     return true;
+}
+
+// The later append that has passed this one was committed after this one was asked, so it confirms the refusal.
+Requests::Next Requests::refusePassed(OpenRequest& pending)
+{
+    if (appliedIndex() < std::get<stage::Waiting>(pending.stage).passedAt || ownRequests().isInDoubt(pending))
+        return Next::Wait;
+    pending.isConfirmed = true;
+    if (pending.asks<AppendRequest>() == nullptr || !refuseIfCertain(pending))
+        refuse(pending, why::OutOfOrder{});
+    return Next::Nothing;
 }
 
 // Once a committed entry has broken the condition, no attempt at this batch can succeed any more. Without such a

@@ -25,6 +25,8 @@ namespace stage {
 
 struct Waiting {
     bool awaitsCertainty = false; // It was refused while an earlier try was in doubt.
+    // A later append has passed it, so it is refused once this node has applied that one.
+    std::optional<Index> passedAt{};
 };
 
 struct Proposed { }; // It lasts only until Raft's step is over.
@@ -46,6 +48,7 @@ struct Forwarded {
     std::optional<Guard> guard{};
     Time sentAt{}, remindAt{};
     std::optional<std::uint64_t> remindedIn{}; // the round of the first reminder since `sentAt`
+    std::uint64_t sentIn = 0;                  // the leader's round at `sentAt`
 };
 
 } // namespace stage
@@ -56,11 +59,16 @@ struct OwnClient {
         NodeId leader; // which may be this node
         Term term;
         RequestId number = 0;  // of the forward; each leadership gets a new one
-        bool isHidden = false; // A snapshot may hold it.
+        bool isHidden = false; // A snapshot may hold it; only under OldBehavior::Unordered.
     };
     struct Copy { // of the batch, as seen in this node's log
         Index last;
         Term term;
+    };
+    struct Inquiry { // whether a snapshot of these entries holds the batch; see inquiries.cpp
+        Index from, to;
+        RequestId number = 0;
+        bool wasSent = false;
     };
     struct LateRead { // This node answers it itself, once it has applied `index`.
         Index index;
@@ -78,6 +86,7 @@ struct OwnClient {
     // For a request that goes through the log.
     bool isWatched = false; // OwnRequests looks for its entries in the log.
     Copy copy;
+    std::optional<Inquiry> inquiry;
     std::map<Index, std::string> ownResults; // what this node's state machine has said to them
     Index acceptedAt;                        // by the leader, whose result was too large to send
 
@@ -115,8 +124,11 @@ struct OpenRequest {
     std::variant<OwnClient, Forwarder> asker;
     Time askedAt{}, deadline{};
     Resend resend = Resend::Never;
+    bool isOrdered = false; // It keeps its place among the requests of its node; see ordering.cpp.
 
     std::variant<stage::Waiting, stage::Proposed, stage::Appended, stage::Confirming, stage::Forwarded> stage;
+
+    std::size_t proposedBytes = 0; // of its entries, from Proposed until it leaves Appended
 
     // What the node has learned about it, in whichever state.
     bool mayBeDone = false;   // It may have taken effect in a way that this node will never see.

@@ -65,7 +65,7 @@ void Requests::settle(OpenRequest& pending, Index index, Term term, const std::s
     if (appended.awaits != index)
         return;
     if (appended.term != term)
-        return pending.isRepeatable() ? waitAgain(pending) : refuse(pending, why::Overwritten{index, term});
+        return overwritten(pending, {index, term});
     if (!pending.session.isZero())
         return; // The session's table answers.
     if (index != appended.first)
@@ -84,8 +84,17 @@ void Requests::settle(OpenRequest& pending, Index index, Term term, const std::s
     accept(pending, std::move(accepted));
 }
 
+// In the Lab, a deposed leader tells its client, because the lessons show that.
+void Requests::overwritten(OpenRequest& pending, const why::Overwritten& by)
+{
+    if (pending.isRepeatable() || (pending.followsLeader() && isEmbedded()))
+        waitAgain(pending);
+    else
+        refuse(pending, by);
+}
+
 // The entries of a snapshot are never applied here one by one. A request that waits for one of them is answered from the
-// session table, or learns that nobody knows.
+// session table, by an inquiry, or learns that nobody knows.
 void Requests::snapshotRestored()
 {
     for (auto it = m_pending.begin(); it != m_pending.end();) {
@@ -93,6 +102,13 @@ void Requests::snapshotRestored()
             acceptIfDone(pending);
     }
     while (OpenRequest* pending = takeAwaited()) {
+        if (pending->isOwn() && pending->own().inquiry)
+            continue;
+        if (pending->isOrdered
+            && pending->followsLeader()) { // Its term or its session shows that the snapshot lacks it.
+            overwritten(*pending, {appliedIndex(), appliedTerm()});
+            continue;
+        }
         pending->mayBeDone = true;
         if (pending->isRepeatable())
             waitAgain(*pending);

@@ -25,6 +25,15 @@ bool isQuery(const OpenRequest& pending)
     return pending.asks<ReadRequest>() != nullptr || (pending.isThroughLog() && entrymark::isQuery(pending.entries.front()));
 }
 
+std::size_t roughSizeOf(const std::vector<ForwardedEntry>& entries)
+{
+    constexpr std::size_t besideData = 128;
+    std::size_t bytes = 0;
+    for (const ForwardedEntry& entry : entries)
+        bytes += entry.data.size() + besideData;
+    return bytes;
+}
+
 } // namespace
 
 Requests::Requests(Incarnation incarnation) : m_lastNumber(numbersBefore(incarnation)) { }
@@ -35,6 +44,19 @@ OpenRequest* Requests::find(RequestId id)
     return found != m_pending.end() ? &found->second : nullptr;
 }
 
+const NodeId& Requests::nodeOf(const OpenRequest& pending) const
+{
+    return pending.isOwn() ? raft().options().id : pending.forwarder().sender.node;
+}
+
+std::size_t Requests::countFor(const NodeId& node) const
+{
+    if (isOld(OldBehavior::Unordered))
+        return m_pending.size();
+    const auto count = m_counts.find(node);
+    return count != m_counts.end() ? count->second : 0;
+}
+
 OpenRequest& Requests::enter(OpenRequest pending)
 {
     const RequestId id = pending.id = newNumber();
@@ -43,6 +65,7 @@ OpenRequest& Requests::enter(OpenRequest pending)
     if (pending.isThroughLog() && !isOld(OldBehavior::ForwardsOnce))
         pending.resend = OpenRequest::Resend::ToSameLeader;
     arm(pending.deadline);
+    ++m_counts[nodeOf(pending)];
     if (!pending.session.isZero())
         m_inSession.emplace(std::pair(pending.session, pending.entries.back().serial), id);
     m_waiting.push_back(id);
@@ -67,6 +90,11 @@ void Requests::holdAppends(bool areHeld)
 
 void Requests::dispatch()
 {
+    if (m_waiting.empty())
+        return;
+    if (!isOld(OldBehavior::Unordered) && !std::ranges::is_sorted(m_waiting))
+        std::ranges::sort(m_waiting);
+    ownRequests().beginDispatch();
     std::vector<RequestId> proposals;
     std::vector<Read> reads;
     for (const RequestId id : std::exchange(m_waiting, {})) {
@@ -80,9 +108,17 @@ void Requests::dispatch()
         switch (advance(*pending)) {
         case Next::Wait:
             m_waiting.push_back(id);
+            if (pending->isOwn())
+                ownRequests().noteWaiting(*pending);
             break;
         case Next::Propose:
             pending->stage = stage::Proposed{};
+            pending->proposedBytes = roughSizeOf(pending->entries);
+            m_proposedBytes += pending->proposedBytes;
+            if (pending->isOwn())
+                ownRequests().noteTried(*pending);
+            else
+                forwardedRequests().noteProposed(*pending);
             proposals.push_back(id);
             break;
         case Next::Confirm:
@@ -119,15 +155,35 @@ Requests::Next Requests::advance(OpenRequest& pending)
     }
     if (isHeldBack(pending))
         return Next::Wait;
+    if (std::get<stage::Waiting>(pending.stage).passedAt)
+        return refusePassed(pending);
+    if (!pending.isOwn())
+        return advanceAsLeader(pending);
     if (pending.followsLeader() && ownRequests().giveUpIfHidden(pending))
         return Next::Nothing;
-    if (pending.followsLeader() && !ownRequests().mayTry(pending))
+    if (const std::optional<Index> passedAt = ownRequests().passedAt(pending)) {
+        std::get<stage::Waiting>(pending.stage).passedAt = passedAt;
+        return refusePassed(pending);
+    }
+    if (!ownRequests().mayTry(pending))
         return Next::Wait;
-    if (!leads())
-        return ownRequests().forwardToLeader(pending) ? Next::Nothing : Next::Wait;
-    if (pending.isThroughLog() && options().waitsForFirstCommit && raft().commitIndex().isZero())
+    if (leads())
+        return advanceAsLeader(pending);
+    return ownRequests().forwardToLeader(pending) ? Next::Nothing : Next::Wait;
+}
+
+Requests::Next Requests::advanceAsLeader(OpenRequest& pending)
+{
+    if (!pending.isThroughLog())
+        return Next::Confirm;
+    if ((options().waitsForFirstCommit && raft().commitIndex().isZero())
+        || (m_proposedBytes >= options().maxProposedBytes && !pending.isAdministrative()))
         return Next::Wait;
-    if (pending.isThroughLog() && mayPropose(pending))
+    if (!pending.isOwn() && forwardedRequests().isPassed(pending)) {
+        std::get<stage::Waiting>(pending.stage).passedAt = raft().log().lastIndex();
+        return refusePassed(pending);
+    }
+    if (mayPropose(pending))
         return Next::Propose;
     if (pending.isConfirmed)
         return refuseIfCertain(pending) ? Next::Nothing : Next::Wait;
@@ -164,6 +220,7 @@ void Requests::propose(const std::vector<RequestId>& ids)
 void Requests::waitAgain(OpenRequest& pending, stage::Waiting waiting)
 {
     pending.stage = waiting;
+    m_proposedBytes -= std::exchange(pending.proposedBytes, 0);
     if (pending.isOwn())
         pending.own().lastTry.isHidden = false;
     m_waiting.push_back(pending.id);
@@ -173,6 +230,8 @@ void Requests::waitAgain(OpenRequest& pending, stage::Waiting waiting)
 
 OpenRequest Requests::take(OpenRequest& pending)
 {
+    --m_counts[nodeOf(pending)];
+    m_proposedBytes -= pending.proposedBytes;
     if (pending.isOwn())
         ownRequests().forget(pending);
     if (!pending.session.isZero())
@@ -192,6 +251,8 @@ void Requests::reject(OpenRequest& pending, Why reason, RequestRejected::Class k
 {
     if (pending.changesState() && (pending.mayBeDone || ownRequests().isInDoubt(pending)))
         kind = RequestRejected::Class::OutcomeUnknown;
+    if (pending.isOwn() && kind == RequestRejected::Class::OutcomeUnknown)
+        ownRequests().noteGivenUp(pending);
     const OpenRequest ended = take(pending);
     if (ended.isOwn())
         host().answer(ended.request.client, ended.request.serial, RequestRejected{std::move(reason), kind});

@@ -21,6 +21,8 @@ public:
     const Map& all() const { return m_pending; }
     OpenRequest* find(RequestId id);
     RequestId newNumber() { return ++m_lastNumber; }
+    // How many requests count against ReplicaOptions::maxRequests if another comes from `node`.
+    std::size_t countFor(const NodeId& node) const;
     bool holdsAppends() const { return m_holdsAppends; }
     void holdAppends(bool areHeld);
 
@@ -42,6 +44,7 @@ public:
     void readReady(const ReadReady& ready);
     void readRefused(const ReadRefused& refused);
     void applied(Index index, const Entry& entry, const std::string& result, SessionTable::Standing standing);
+    void overwritten(OpenRequest& pending, const why::Overwritten& by);
     void snapshotRestored();
     bool acceptIfDone(OpenRequest& pending);
     const OpenRequest& oldestOf(Index session) const; // by its serial
@@ -62,6 +65,8 @@ private:
     enum class Next : std::uint8_t { Wait, Propose, Confirm, Nothing };
 
     Next advance(OpenRequest& pending);
+    Next advanceAsLeader(OpenRequest& pending);
+    const NodeId& nodeOf(const OpenRequest& pending) const;
     bool isHeldBack(const OpenRequest& pending) const;
     void propose(const std::vector<RequestId>& ids);
     void giveUp(OpenRequest& pending);
@@ -75,6 +80,7 @@ private:
     bool isLogFullFor(const OpenRequest& pending) const;
     bool mayPropose(const OpenRequest& pending) const;
     bool refuseIfCertain(OpenRequest& pending);
+    Next refusePassed(OpenRequest& pending);
 
     void answerRange(OpenRequest& pending);
     RequestAccepted pieceOfRange(const RangeRequest& range) const;
@@ -85,6 +91,8 @@ private:
     std::multimap<Index, RequestId> m_awaited;                             // by stage::Appended::awaits
     std::multimap<std::pair<Index, std::uint64_t>, RequestId> m_inSession; // by session and last serial
     std::optional<Time> m_armed;                                           // the deadline that the host knows
+    std::map<NodeId, std::size_t> m_counts; // by the node whose client has asked
+    std::size_t m_proposedBytes = 0;        // the sum of OpenRequest::proposedBytes
     bool m_holdsAppends = false;
 };
 

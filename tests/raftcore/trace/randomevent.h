@@ -60,7 +60,7 @@ private:
     static std::uint64_t valuesOf(EntryType) { return 4; }
     static std::uint64_t valuesOf(PacketPlace) { return 3; }
     static std::uint64_t valuesOf(LossCause) { return 13; }
-    static std::uint64_t valuesOf(ForwardOp) { return 3; }
+    static std::uint64_t valuesOf(ForwardOp) { return 4; }
     static std::uint64_t valuesOf(trace::Outcome) { return 3; }
     static std::uint64_t valuesOf(trace::ClientOp) { return 5; }
     static std::uint64_t valuesOf(trace::Property) { return 25; }
@@ -154,7 +154,11 @@ private:
     void tidy(EntriesAccepted& out) { out.awaited.assign(below(3), out.round); }
     void tidy(EntriesRejected& out) { out.awaited.assign(below(3), out.round); }
     void tidy(SnapshotReceived& out) { out.awaited.assign(below(3), out.round); }
-    void tidy(Forward& out) { out.isResent = below(2) == 0; }
+    void tidy(Forward& out)
+    {
+        out.isResent = below(2) == 0;
+        out.after = below(2) == 0 ? std::optional<std::uint64_t>(below(3)) : std::nullopt;
+    }
     void tidy(ForwardResult& out) { out.unknown = out.unknown && !out.ok; }
     void tidy(VoteRejected& out)
     {

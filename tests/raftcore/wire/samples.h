@@ -372,6 +372,14 @@ private:
         for (std::uint64_t n = 1 + below(4); n > 0; --n)
             made.entries.push_back({coin() ? EntryType::Command : EntryType::Session, bytes(20), number(),
                                     Index(coin() ? 0 : number()), coin() ? 0 : number(), bytes(60)});
+        if (below(4) == 0) {
+            made.op = ForwardOp::Find;
+            made.to = made.from = Index(1 + below(1'000));
+            made.firstTerm = term;
+            return made;
+        }
+        if (coin())
+            made.after = number();
         if (coin())
             made.prevLogIndex = Index(1 + below(1'000));
         if (made.prevLogIndex && coin())

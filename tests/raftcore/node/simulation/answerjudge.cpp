@@ -20,8 +20,7 @@ AnswerJudge::AnswerJudge(World& world, std::function<void(const std::string&)> f
 
 World::Answered AnswerJudge::watch(Host& host, const AppendRequest& append, World::Answered answered)
 {
-    const auto open = m_open.insert(
-        m_open.end(), {&host, m_world.now(), host.installedSnapshots, !append.session.isZero()});
+    const auto open = m_open.insert(m_open.end(), {&host, m_world.now(), !append.session.isZero()});
     return [this, open, answered = std::move(answered)](const Answer& answer) {
         if (const auto* accepted = std::get_if<RequestAccepted>(&answer))
             noteAccepted(*open, *accepted);
@@ -55,7 +54,7 @@ void AnswerJudge::noteAccepted(const Open& later, const RequestAccepted& accepte
 void AnswerJudge::judge(const Open& append, const Why& reason) const
 {
     const Host& host = *append.host;
-    if (std::holds_alternative<why::NodeStopped>(reason) || host.installedSnapshots != append.snapshots)
+    if (std::holds_alternative<why::NodeStopped>(reason))
         return;
     // In a session, these speak of the client's own earlier attempts.
     const bool isOfRetry = append.isInSession

@@ -20,7 +20,6 @@ private:
     struct Open {
         const Host* host = nullptr;
         Time askedAt{};
-        std::uint64_t snapshots = 0; // which the host had installed by then
         bool isInSession = false;
         Term term{};                  // in which later appends were accepted …
         std::vector<Time> accepted{}; // … at these times

@@ -19,9 +19,13 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
     , m_members(members)
     , m_fail(std::move(fail))
     , m_answers(world, [this](const std::string& text) { noteLoss(text); })
+    , m_order([this](const std::string& text) { noteLoss(text); })
 {
-    world.watchAppend = std::bind_front(&AnswerJudge::watch, &m_answers);
+    world.watchAppend = [this](Host& host, const AppendRequest& append, World::Answered answered) {
+        return m_answers.watch(host, append, m_order.watch(host, append, std::move(answered)));
+    };
     world.applied = [this](const Host& host, Index index, const Entry& entry, std::uint64_t stateHash) {
+        m_order.see(entry.data, index);
         const std::pair applied(entry.term, entry.data);
         if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)
             noteLoss(host.id().toString() + " applied another entry at index "
@@ -142,6 +146,8 @@ void Clients::readAll(Host& at)
 void Clients::judge()
 {
     m_log->judge();
+    for (const auto& [note, index] : m_log->notes())
+        m_order.see(note, index);
     std::vector<check::Operation> history;
     history.reserve(m_history.size());
     for (const auto& [call, operation] : m_history)
@@ -163,6 +169,7 @@ void Clients::forget()
     beginLog(m_keeps);
     m_log->succeed(*former);
     m_history.clear();
+    m_order.forget();
     m_keys.clear();
     m_applied.clear();
     m_places.clear();

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/check/operation.h"
 #include "tests/raftcore/node/simulation/answerjudge.h"
 #include "tests/raftcore/node/simulation/logclient.h"
+#include "tests/raftcore/node/simulation/orderjudge.h"
 
 namespace raft::simulation {
 
@@ -39,6 +40,7 @@ private:
     const std::vector<Host*>& m_members;
     Fail m_fail;
     AnswerJudge m_answers;
+    OrderJudge m_order;
     bool m_isBusy = true, m_hasAcknowledged = false, m_expectsLoss = false;
     PlainList::Keeps m_keeps = PlainList::Keeps::Everything;
     std::shared_ptr<LogClient> m_log;

@@ -34,7 +34,8 @@ void LogClient::askSomething(Host& at)
     const std::size_t choice = m_disks.contains(at.file->diskId) ? m_dice.below(100) : 0;
     const Index from = anyIndex();
     if (choice < 35) {
-        append(at);
+        for (std::size_t left = m_dice.oneIn(8) ? 2 + m_dice.below(8) : 1; left > 0; --left)
+            append(at);
     } else if (choice < 50 && !m_toRepeat.empty()) {
         const AppendRequest again = std::move(m_toRepeat.back());
         m_toRepeat.pop_back();
@@ -67,7 +68,8 @@ void LogClient::append(Host& at)
 {
     AppendRequest append;
     for (std::size_t left = m_dice.oneIn(3) ? 3 : 1; left > 0; --left)
-        append.entries.push_back("note " + std::to_string(m_dice.next()));
+        append.entries.push_back("note " + std::to_string(m_dice.next())
+                                 + std::string(m_dice.oneIn(40) ? 3'000 : 0, '.'));
     if (m_dice.oneIn(2)) {
         append.prevLogIndex = m_list.end();
         append.prevLogTerm = m_dice.oneIn(2) ? m_list.termAt(m_list.end()) : std::nullopt;

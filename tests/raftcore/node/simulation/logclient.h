@@ -17,6 +17,7 @@ public:
     // In a healthy and quiet cluster, all members must have the whole log, and answer odd requests alike.
     void compare(const std::vector<Host*>& members);
     void judge() { m_list.judge(); }
+    const std::map<std::string, Index>& notes() const { return m_list.notes(); }
 
 private:
     World::Answered whileAlive(World::Answered answered);

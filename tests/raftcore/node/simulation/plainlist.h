@@ -28,6 +28,7 @@ public:
     void neverAppended(const AppendRequest& append);
     void read(const RangeRequest& range, Index known, const Answer& answer);
     void judge(); // with what later answers have shown
+    const std::map<std::string, Index>& notes() const { return m_notes; } // that readers have seen
 
 private:
     struct Slot {
