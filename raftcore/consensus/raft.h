@@ -162,8 +162,8 @@ struct RaftOptions : RaftTuning {
     bool stopsWhenBroken = false;
     // One Apply carries all entries of a step. An effect for each would double the memory of a long log at a restart.
     bool appliesInBulk = false;
-    // A snapshot travels in messages of this size, and so do the entries for a follower that is far behind. A batch may
-    // exceed `maxAppendBytes`. The host must split such messages, and repeat lost pieces. 0 = each fits a datagram.
+    // Snapshots and entries travel in messages of up to this size, and a batch may exceed `maxAppendBytes`.
+    // The host must split such messages, and repeat lost pieces. 0 = each fits a datagram.
     std::size_t maxBulkBytes = 0;
     // A new member is given up only when it makes no progress, and not after ten rounds (dissertation §4.2.1).
     bool waitsForSlowNewcomers = false;
@@ -239,6 +239,10 @@ public:
     // until a leader sends other data.
     using SnapshotCheck = std::function<bool(const NodeId& sender, const SnapshotPtr& snapshot)>;
     void setSnapshotCheck(SnapshotCheck check) { m_acceptsSnapshot = std::move(check); }
+    // For a host that knows how many bytes its link to a follower holds. Twice that may be unanswered, if it is more than
+    // maxInflightBytes, so that the link stays full while the follower writes.
+    using LinkWindow = std::function<std::size_t(const NodeId& peer)>;
+    void setLinkWindow(LinkWindow window) { m_linkWindow = std::move(window); }
     // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
     void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
     void end(OldBehavior behavior) { m_options.set(behavior, false); }
@@ -492,7 +496,6 @@ private:
     void replicateTo(Step& step, Progress& progress);
     void sendEntries(Step& step, Progress& progress);
     Index lastOfMessage(Index from, std::size_t& bytes) const;
-    Index lastOfBatches(Index from, Index until, std::size_t maxBytes, std::size_t& bytes) const;
     void entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted& reply);
     void entriesRejected(Step& step, const NodeId& from, const EntriesRejected& reply);
     Index stepBack(const Progress& progress, const EntriesRejected& reply) const;
@@ -513,6 +516,7 @@ private:
     RaftOptions m_options;
     DrawElectionTimeout m_draw;
     SnapshotCheck m_acceptsSnapshot;
+    LinkWindow m_linkWindow;
     std::string m_noOpData;
 
     // Figure 2, persistent state

@@ -132,8 +132,9 @@ void Raft::replicateTo(Step& step, Progress& progress)
                 sendEntries(step, progress);
             return;
         }
+        const std::uint64_t ofLink = m_linkWindow ? 2 * m_linkWindow(progress.peer) : 0;
         if (progress.inflight.size() >= m_options.maxInflightMessages
-            || progress.inflightBytes >= m_options.maxInflightBytes)
+            || progress.inflightBytes >= std::max(m_options.maxInflightBytes, ofLink))
             return;
         sendEntries(step, progress);
     }
@@ -161,26 +162,14 @@ void Raft::sendEntries(Step& step, Progress& progress)
     noteProgress(step, progress);
 }
 
-// As many entries as fit one datagram. Only a few such messages may be on their way, which is too slow for a follower
-// that lacks more committed entries than they hold.
+// As many whole batches as fit one message, and at least one.
 Index Raft::lastOfMessage(Index from, std::size_t& bytes) const
 {
-    if (sendsBulk() && from < m_commitIndex) {
-        const Index last = lastOfBatches(from, m_commitIndex, m_options.maxBulkBytes, bytes);
-        const bool isFarBehind = last < m_commitIndex || bytes > m_options.maxInflightMessages * m_options.maxAppendBytes;
-        if (isFarBehind)
-            return last;
-    }
-    return lastOfBatches(from, m_log.lastIndex(), m_options.maxAppendBytes, bytes);
-}
-
-// Whole batches only, and at least one of them. The last one begins at `until` or before.
-Index Raft::lastOfBatches(Index from, Index until, std::size_t maxBytes, std::size_t& bytes) const
-{
+    const std::size_t maxBytes = sendsBulk() ? m_options.maxBulkBytes : m_options.maxAppendBytes;
     const Index end = m_log.lastIndex();
     Index last = from.previous();
     bytes = 0;
-    while (last < until) {
+    while (last < end) {
         Index batchEnd = last.next();
         const Entry* entry = m_log.at(batchEnd).get();
         std::size_t batchBytes = encodedSize(*entry);

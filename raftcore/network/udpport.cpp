@@ -156,6 +156,8 @@ void UdpPort::drain()
 void UdpPort::read(std::size_t most)
 {
     for (std::size_t taken = 0; taken < most && readOne(); ++taken) { }
+    if (m_receivedAll)
+        m_receivedAll();
     reportOverflow();
 }
 
@@ -171,6 +173,8 @@ void UdpPort::readSome()
             break;
         }
     }
+    if (m_receivedAll)
+        m_receivedAll();
     if (taken > 1) // A single datagram does not fill a buffer, and the check costs a system call.
         reportOverflow();
     if (taken == atOnce)

@@ -49,6 +49,8 @@ public:
     qintptr descriptor() const { return m_socket.socketDescriptor(); }
     // Called for each datagram, empty ones too, from the event loop or from drain().
     void setReceived(Received received) { m_received = std::move(received); }
+    // Called after the datagrams that were read in one go.
+    void setReceivedAll(std::function<void()> receivedAll) { m_receivedAll = std::move(receivedAll); }
     // Takes everything that the kernel holds now. No need to call it, but for who cannot wait for the event loop.
     void drain();
     void read(std::size_t most); // like drain(), but no more datagrams than this
@@ -81,6 +83,7 @@ private:
     QUdpSocket m_socket;
     UdpAddress m_address;
     Received m_received;
+    std::function<void()> m_receivedAll;
     std::vector<char> m_buffer;
     std::size_t m_grantedBytes = 0;  // the size of the kernel's receive buffer
     std::size_t m_expectedBytes = 0; // how much of it the announced datagrams may take

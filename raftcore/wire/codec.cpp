@@ -2,6 +2,7 @@
 #include "raftcore/wire/codec.h"
 
 #include "raftcore/wire/decoder.h"
+#include "raftcore/wire/packed.h"
 
 #include <algorithm>
 
@@ -20,7 +21,7 @@ std::string grouped(std::size_t number)
 
 } // namespace
 
-Codec::Codec(CodecOptions options) : m_options(std::move(options)), m_parsed(std::make_unique<Parsed>())
+Codec::Codec(CodecOptions options) : m_options(std::move(options)), m_packedKey(packedKeyOf(m_options.key)), m_parsed(std::make_unique<Parsed>())
 {
     m_options.maxDatagram = limitOf(m_options);
 }
@@ -43,6 +44,10 @@ Result<> Codec::encodeAny(const Envelope& envelope, const Message& body, std::st
 Result<> Codec::encodeAny(const Envelope& envelope, const LinkMessage& body, std::string& out) const
 {
     out.clear();
+    if (isPacked(body)) {
+        encodePacked(envelope, body, out);
+        return Ok{};
+    }
     return finish(appendUnsealed(out, envelope, body), m_options.maxDatagram, out);
 }
 
@@ -76,6 +81,14 @@ Decoded Codec::decode(std::string_view bytes)
 
 DecodedAny Codec::decodeAny(std::string_view bytes)
 {
+    if (isPacked(bytes)) {
+        LinkDatagram link;
+        std::optional<Rejection> rejection = decodePacked(bytes, link);
+        if (!rejection)
+            return link;
+        m_rejections.count(rejection->cause);
+        return *std::move(rejection);
+    }
     Datagram datagram;
     auto rejection = open(bytes, largestMessage, datagram.envelope);
     if (!rejection && isLinkMessage(*m_parsed)) {
@@ -90,6 +103,20 @@ DecodedAny Codec::decodeAny(std::string_view bytes)
     }
     m_rejections.count(rejection->cause);
     return *std::move(rejection);
+}
+
+Decoded Codec::decodeLine(std::string_view line, const Envelope& envelope)
+{
+    if (auto rejection = parse(line, *m_parsed))
+        return *std::move(rejection);
+    const std::optional<PacketId> id = readPacketId(*m_parsed);
+    if (!id)
+        return Rejection{Cause::BadEnvelope, "a line has no id"};
+    Datagram datagram{envelope, {}};
+    datagram.envelope.id = *id;
+    if (auto rejection = readBody(*m_parsed, envelope.src, datagram.body))
+        return *std::move(rejection);
+    return datagram;
 }
 
 std::optional<Rejection> Codec::open(std::string_view bytes, std::size_t limit, Envelope& envelope)

@@ -68,6 +68,8 @@ public:
     // Believes nothing; each refusal is counted.
     Decoded decode(std::string_view bytes);
     DecodedAny decodeAny(std::string_view bytes); // link messages too, and up to `largestMessage` bytes
+    // A line of a packed stream, without its line feed. `envelope` is that of its last piece.
+    Decoded decodeLine(std::string_view line, const Envelope& envelope);
 
     // Gives a datagram another id and seals it anew: the network marks its copies with it. False, and nothing is
     // changed, when its members do not stand in our nodes' order, it would become too long, or it is not intact.
@@ -80,7 +82,12 @@ private:
     Result<> finish(bool isWritten, std::size_t limit, std::string& out) const;
     std::optional<Rejection> open(std::string_view bytes, std::size_t limit, Envelope& envelope);
 
+    // packed.cpp
+    void encodePacked(const Envelope& envelope, const LinkMessage& body, std::string& out) const;
+    std::optional<Rejection> decodePacked(std::string_view bytes, LinkDatagram& out);
+
     CodecOptions m_options;
+    std::string m_packedKey;
     std::unique_ptr<Parsed> m_parsed;
     RejectionCounters m_rejections;
 };

@@ -71,6 +71,12 @@ std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& 
     return in.rejection();
 }
 
+std::optional<PacketId> readPacketId(const Parsed& parsed)
+{
+    const Value* id = parsed.root.find(RootKey::Id);
+    return id != nullptr && id->kind == ValueKind::Text ? readId(id->text) : std::nullopt;
+}
+
 MessageKind voteAnswer(bool granted, bool pre)
 {
     if (pre)

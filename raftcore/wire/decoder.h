@@ -8,6 +8,7 @@ namespace raft::wire {
 
 // The checks of the envelope, in the order of Cause; nothing: all is well, and `out` is filled.
 std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& options, Envelope& out);
+std::optional<PacketId> readPacketId(const Parsed& parsed);
 // The message inside. `src` is the sender that the envelope names.
 std::optional<Rejection> readBody(const Parsed& parsed, const NodeId& src, Message& out);
 bool isLinkMessage(const Parsed& parsed);

@@ -240,6 +240,8 @@ public:
             flag(R"(,"own":)", m.machine->isOwn);
         if (m.machine && m.machine->isFixed)
             flag(R"(,"fixed":)", true);
+        if (m.packs)
+            flag(R"(,"packs":)", true);
         if (m.declines)
             flag(R"(,"declines":)", true);
         if (m.provesAfter)
@@ -366,6 +368,16 @@ bool appendUnsealed(std::string& out, const Envelope& envelope, const Message& b
 bool appendUnsealed(std::string& out, const Envelope& envelope, const LinkMessage& body)
 {
     return appendDatagram(out, envelope, body);
+}
+
+bool appendLine(std::string& out, PacketId id, const Message& body)
+{
+    Writer writer(out);
+    writer.number(R"({"id":")", id.number);
+    out.append(R"(","body":)");
+    std::visit(writer, body);
+    out.append("}}\n");
+    return writer.ok();
 }
 
 std::size_t encodedSize(const Entry& e)

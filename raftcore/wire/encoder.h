@@ -9,6 +9,8 @@ namespace raft::wire {
 // number is not below 2^53 or a name is not one: such a message cannot be written.
 bool appendUnsealed(std::string& out, const Envelope& envelope, const Message& body);
 bool appendUnsealed(std::string& out, const Envelope& envelope, const LinkMessage& body);
+// The same for a line of a packed stream, which has the envelope and the seal of its pieces.
+bool appendLine(std::string& out, PacketId id, const Message& body);
 
 // The bytes that this entry takes in a message, its comma included: never less, and at most one more. Fits
 // RaftOptions::encodedSize.

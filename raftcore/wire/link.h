@@ -8,15 +8,18 @@
 // What embedded nodes tell each other beneath Raft. A replica never sees these messages.
 namespace raft::wire {
 
-// A piece of a datagram that is too large to be sent whole. A sender numbers the pieces of all its messages to one
-// receiver consecutively.
+// A piece of the stream of messages from one node to another. The sender numbers its pieces consecutively.
+//
+// A *packed* piece travels in a binary datagram. Its stream has one line for each message, and is cut anywhere. A member of
+// 0.9.0 knows only JSON pieces, each of which holds a part of one whole datagram.
 struct Fragment {
-    std::uint64_t stream = 0; // differs for each start of the sender
+    std::uint64_t stream = 0; // differs for each start of the sender or the receiver
     std::uint64_t number = 0;
-    std::uint64_t first = 0; // begins the oldest message that the sender still holds
-    bool done = false;       // this piece ends a message
+    std::uint64_t first = 0; // The sender repeats no piece before this one.
+    bool done = false;       // This piece ends a message; never if it is packed.
     std::string data;
     std::uint64_t round = 0; // counts all pieces sent, repeated ones too
+    bool isPacked = false;
     friend bool operator==(const Fragment&, const Fragment&) = default;
 };
 
@@ -25,6 +28,10 @@ struct FragmentReceived {
     std::uint64_t number = 0;
     std::uint64_t next = 0;  // the first piece that the receiver lacks
     std::uint64_t round = 0; // the fragment's
+    // Only a packed reply has the rest.
+    bool isPacked = false;
+    std::uint64_t before = 0; // So many pieces directly before `number` have arrived too.
+    Duration delay{};         // for which the receiver has held this reply back
     friend bool operator==(const FragmentReceived&, const FragmentReceived&) = default;
 };
 
@@ -118,6 +125,7 @@ struct Disks {
     std::vector<TermStart> past{};   // committed starts that the receiver lacks, oldest first
     bool isOfEarlierRelease = false; // than 0.9.0
     std::optional<Machine> machine{};
+    bool packs = false; // The sender reads packed fragments.
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 

@@ -45,17 +45,6 @@ QByteArray macOf(std::string_view bytes, const QByteArray& key)
         .toHex();
 }
 
-// Takes as long for a wrong first digit as for a wrong last one, so that nobody can guess a MAC digit by digit.
-bool sameSecret(std::string_view a, const QByteArray& b)
-{
-    if (a.size() != static_cast<std::size_t>(b.size()))
-        return false;
-    unsigned difference = 0;
-    for (std::size_t i = 0; i < a.size(); ++i)
-        difference |= static_cast<unsigned char>(a[i] ^ b[static_cast<qsizetype>(i)]);
-    return difference == 0;
-}
-
 bool hasLead(std::string_view end, std::string_view lead)
 {
     return end.substr(0, lead.size()) == lead;
@@ -74,6 +63,16 @@ bool endsWithMac(std::string_view bytes)
 }
 
 } // namespace
+
+bool sameSecret(std::string_view a, std::string_view b)
+{
+    if (a.size() != b.size())
+        return false;
+    unsigned difference = 0;
+    for (std::size_t i = 0; i < a.size(); ++i)
+        difference |= static_cast<unsigned char>(a[i] ^ b[i]);
+    return difference == 0;
+}
 
 void seal(std::string& unsealed, const Key& key)
 {
@@ -101,7 +100,7 @@ std::optional<Rejection> checkSeal(std::string_view datagram, const Key& key)
     if (!endsWithMac(guarded))
         return Rejection{Cause::BadMac, "this cluster has a key, and the datagram no mac before its crc"};
     const std::string_view sealed = guarded.substr(0, guarded.size() - macSize);
-    if (!sameSecret(guarded.substr(sealed.size() + macLead.size(), macDigits), macOf(sealed, *key)))
+    if (!sameSecret(guarded.substr(sealed.size() + macLead.size(), macDigits), macOf(sealed, *key).constData()))
         return Rejection{Cause::BadMac, "its mac was not made with this cluster's key"};
     return std::nullopt;
 }

@@ -19,6 +19,9 @@ raftarium_program(bench_window SOURCES bench_window.cpp LINK app_window)
 raftarium_program(bench_embedded SOURCES bench_embedded.cpp LINK raftcore_node)
 raftarium_program(bench_largelog SOURCES bench_largelog.cpp LINK raftcore_node)
 raftarium_program(bench_failover SOURCES bench_failover.cpp LINK raftcore_node)
+if(LINUX)
+  raftarium_program(bench_link SOURCES bench_link.cpp)
+endif()
 raftarium_library(window_probe SOURCES window_probe.cpp LINK app_window) # window.py links it into each build
 
 get_directory_property(all_benchmarks BUILDSYSTEM_TARGETS)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Prints how many entries a second three durable embedded nodes commit. With "large" for SECONDS, it fills them with
 // 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. With "floor", it prints the
-// microseconds that no commit can be faster than. etcd/compare.py runs it beside etcd.
+// microseconds that no commit can be faster than. etcd/compare.py runs it beside etcd. With BYTES and a place for the
+// client, the nodes talk through bench_link.
 #include "raftcore/node/client.h"
 #include "raftcore/node/keyvaluemachine.h"
 
@@ -105,8 +106,9 @@ int main(int argc, char** argv)
     using namespace raft::client;
     const QCoreApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
-    if (arguments.size() != 6) {
-        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS|large|floor PORT PORT PORT\n";
+    if (arguments.size() != 6 && arguments.size() != 8) {
+        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS|large|floor PORT PORT PORT [BYTES "
+                     "leader|follower]\n";
         return 2;
     }
     const QTemporaryDir directory;
@@ -114,10 +116,14 @@ int main(int argc, char** argv)
         printFloor(directory, {arguments[3].toUShort(), arguments[4].toUShort()});
         return 0;
     }
+    const bool isFar = arguments.size() == 8;
+    const QHostAddress ownHost(isFar ? QStringLiteral("10.0.0.1") : QStringLiteral("127.0.0.1"));
+    const QHostAddress otherHost = isFar ? QHostAddress(QStringLiteral("10.0.0.2")) : ownHost;
     raft::NodeOptions options;
-    for (const QString& port : arguments.mid(3))
+    options.key = "benchmark";
+    for (const QString& port : arguments.mid(3, 3))
         options.members.emplace(raft::NodeId::numbered(options.members.size() + 1),
-                                raft::UdpAddress{QHostAddress::LocalHost, port.toUShort()});
+                                raft::UdpAddress{otherHost, port.toUShort()});
     options.electionTimeoutMin = 1s; // the timers and the snapshot interval are etcd's defaults
     options.electionTimeoutMax = 2s;
     options.heartbeatInterval = 100ms;
@@ -129,7 +135,9 @@ int main(int argc, char** argv)
     for (const auto& member : options.members) {
         options.id = member.first;
         options.file = directory.filePath(QString::fromStdString(options.id.toString() + ".db"));
-        auto channel = raft::RaftNode::spinUp(options);
+        raft::NodeOptions own = options;
+        own.members[own.id].host = ownHost;
+        auto channel = raft::RaftNode::spinUp(own);
         if (!channel)
             qFatal("%s", channel.error().message.c_str());
         nodes.emplace(options.id, std::move(*channel));
@@ -141,14 +149,18 @@ int main(int argc, char** argv)
     if (arguments[2] == QLatin1String("large"))
         return fillLargeState(leader, arguments[1].toInt());
 
-    std::atomic<std::uint64_t> sent = 0, committed = 0;
+    const auto follower =
+        std::ranges::find_if(nodes, [&](const auto& node) { return node.first != *elected; });
+    Client<std::string>& asked =
+        isFar && arguments[7] == QLatin1String("follower") ? follower->second : leader;
+    const std::string value(isFar ? arguments[6].toUInt() : 16, 'v');
+    std::atomic<std::uint64_t> sent = 0, committed = 0, rejected = 0;
     std::atomic<int> outstanding = arguments[1].toInt();
     std::atomic<bool> isOver = false;
     const std::function<void()> put = [&] {
-        const std::string command = "set key" + std::to_string(sent++ % 1'000) + " 0123456789abcdef";
-        leader.send(AppendEntries<std::string>{{command}}, [&](const Response<std::string>& response) {
-            if (std::holds_alternative<Accepted<std::string>>(response))
-                ++committed;
+        const std::string command = "set key" + std::to_string(sent++ % 1'000) + ' ' + value;
+        asked.send(AppendEntries<std::string>{{command}}, [&](const Response<std::string>& response) {
+            ++(std::holds_alternative<Accepted<std::string>>(response) ? committed : rejected);
             if (isOver)
                 --outstanding;
             else
@@ -157,7 +169,7 @@ int main(int argc, char** argv)
     };
     for (int k = 0; k < outstanding; ++k)
         put();
-    std::this_thread::sleep_for(1s); // to warm up
+    std::this_thread::sleep_for(isFar ? 2s : 1s); // to warm up
     committed = 0;
     const auto began = std::chrono::steady_clock::now();
     std::this_thread::sleep_for(std::chrono::seconds(arguments[2].toInt()));
@@ -166,4 +178,6 @@ int main(int argc, char** argv)
     isOver = true;
     while (outstanding > 0)
         std::this_thread::sleep_for(1ms);
+    if (rejected > 0)
+        std::cerr << rejected << " of our writes were rejected\n";
 }

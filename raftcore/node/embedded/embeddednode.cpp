@@ -15,8 +15,7 @@ namespace {
 constexpr Duration maxLateness{100'000};
 // A cluster that can elect a leader rarely needs more attempts than this.
 constexpr int electionsBeforeForcing = 4;
-// Eight messages of this size fill the largest SendWindow. None can hold more than wire::mostEntries, because an encoded
-// entry has more than 32 bytes.
+// No message of this size can hold more than wire::mostEntries, because an encoded entry has more than 32 bytes.
 constexpr std::size_t bulkBytes = 32 * wire::mostEntries;
 
 DrawElectionTimeout drawFrom(std::uint64_t seed, const NodeId& node, Incarnation incarnation)
@@ -69,6 +68,7 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     options.waitsForFirstCommit = true; // which gives the cluster its identity
     options.logMode = m_options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store;
     options.maxProposedBytes = options.raft.maxUncommittedBytes / 2; // Raft counts them encoded.
+    options.gathersForwards = true;
     options.recentBatches = 2 * options.maxRequests;
     options.maxLogBytes = m_options.maxLogBytes;
     RaftOptions& raft = options.raft;
@@ -89,7 +89,9 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     raft.finishesRecoveryFirst = false; // a program may replace a member the moment it dies
     raft.waitsForSlowNewcomers = true;
     raft.maxBulkBytes = bulkBytes;
-    raft.maxInflightBytes = raft.maxInflightMessages * bulkBytes;
+    raft.maxInflightBytes = 8 * bulkBytes; // or what the link holds
+    raft.maxInflightMessages =
+        options.maxRequests; // Only bytes count, but each reply walks the list of messages.
     return options;
 }
 
@@ -141,6 +143,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     m_replica->setSnapshotCheck([this](const NodeId& sender, const SnapshotPtr& snapshot) {
         return m_choice->acceptsSnapshot(m_now, sender, snapshot);
     });
+    m_replica->setLinkWindow([this](const NodeId& peer) { return m_peers->windowTo(peer); });
     followIdentity();
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
@@ -191,14 +194,15 @@ void EmbeddedNode::handle(const Input& input)
     if (!m_replica || m_isStopped)
         return;
     readClock();
-    m_inputBeganAt = m_now + m_lostTime;
+    if (!std::exchange(m_owesSettling, false))
+        m_inputBeganAt = m_now + m_lostTime;
     m_keepAlive.beginInput(m_inputBeganAt);
     // A lease rests on a clock that never stood still (dissertation §6.4.1).
     if (std::exchange(m_hasLostTime, false) && isAlive())
         m_replica->loseLease(m_now, *this);
     if (isAlive())
         input();
-    if (isAlive())
+    if (isAlive() && !m_owesSettling)
         settle();
     if (isAlive())
         return;
@@ -216,6 +220,7 @@ void EmbeddedNode::settle()
     m_choice->review(readClock());
     if (!isAlive())
         return;
+    m_replica->proposeForwards(m_now, *this);
     m_administrator->proceed(m_now);
     tendLog();
     if (m_forcing)
@@ -341,6 +346,8 @@ void EmbeddedNode::arm(bool atOnce)
         atOnce ? m_now : std::min(m_peers->deadline(), m_administrator->deadline().value_or(Time::max()));
     for (const std::optional<Time>& deadline : m_deadlines)
         next = std::min(next, deadline.value_or(next));
+    if (const std::optional<Time> transmitAt = m_peers->transmitAt())
+        next = std::min(next, *transmitAt - m_lostTime);
     if (m_forcing) // No timer runs in a node that recovers.
         next = std::min(next, m_now + m_options.heartbeatInterval);
     m_armed = next;
@@ -375,7 +382,16 @@ void EmbeddedNode::wake()
 
 void EmbeddedNode::receive(std::string_view datagram, const UdpAddress& from)
 {
-    handle([&] { m_peers->receive(m_receivedAt = m_now, datagram, from); });
+    handle([&] {
+        const bool isRoutine = m_peers->receive(m_receivedAt = m_now, datagram, from);
+        m_owesSettling = isRoutine && m_io.clock() - m_inputBeganAt < Peers::maxGathering;
+    });
+}
+
+void EmbeddedNode::receivedAll()
+{
+    if (m_owesSettling)
+        handle([] { });
 }
 
 void EmbeddedNode::durable(WriteToken token)

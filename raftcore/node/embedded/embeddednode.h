@@ -38,6 +38,7 @@ public:
 
     // From the world.
     void receive(std::string_view datagram, const UdpAddress& from);
+    void receivedAll(); // after the datagrams that have come together, which then share their replies
     void wake();
     void durable(WriteToken token);
     void notesStored();
@@ -124,6 +125,7 @@ private:
     std::optional<Forcing> m_forcing;
     std::optional<std::string> m_failure; // why it must not go on
     bool m_isStopped = false;
+    bool m_owesSettling = false; // until receivedAll()
     Written m_written;
     bool m_isMakingSnapshot = false, m_owesSnapshot = false;
     std::function<SnapshotPtr()> m_dueSnapshot; // It waits until MachineChoice allows it.

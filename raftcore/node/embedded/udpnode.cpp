@@ -50,6 +50,7 @@ UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, 
     m_port.setReceived([this](std::string_view datagram, const QHostAddress& host, quint16 port) {
         m_node.receive(datagram, {host, port});
     });
+    m_port.setReceivedAll([this] { m_node.receivedAll(); });
     m_port.setOverflowed([this](const QString& message) { m_node.log().write(message); });
 }
 

@@ -2,7 +2,7 @@
 #include "raftcore/node/peers/addressbook.h"
 
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/node/replica/bytes.h"
+#include "raftcore/wire/bytes.h"
 
 #include <sstream>
 

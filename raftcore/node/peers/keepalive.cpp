@@ -40,6 +40,12 @@ void KeepAlive::sent(const NodeId& to, const UdpAddress& address, std::string_vi
     last.sentAt = m_busySince.value_or(last.sentAt); // early enough, and it saves reading the clock
 }
 
+bool KeepAlive::hasDatagramFor(const NodeId& peer)
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_last.contains(peer);
+}
+
 void KeepAlive::clear()
 {
     const std::scoped_lock lock(m_mutex);

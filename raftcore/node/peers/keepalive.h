@@ -23,6 +23,7 @@ public:
     void beginInput(Time time);
     bool endInput(); // true if the status has shown a stall, and must be published again
     void sent(const NodeId& to, const UdpAddress& address, std::string_view datagram);
+    bool hasDatagramFor(const NodeId& peer);
     void clear(); // the term or the leadership has ended
 
     // These belong to the second thread, which calls watch() at this interval.

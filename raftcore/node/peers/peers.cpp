@@ -3,6 +3,7 @@
 #include "raftcore/node/peers/peers.h"
 
 #include "raftcore/network/coin.h"
+#include "raftcore/wire/packed.h"
 
 #include <algorithm>
 #include <utility>
@@ -56,12 +57,17 @@ std::uint64_t Peers::randomNumber()
     return coinBelow(drawCoin(m_seed, CoinStream::DiskName, 0, ++m_draws), Term::limit);
 }
 
+FragmentSender Peers::newSender(bool packs)
+{
+    return {randomNumber(),
+            packs ? wire::packedBudget(m_codec.options()) : wire::fragmentBudget(m_codec.options()), packs};
+}
+
 Peers::Link& Peers::linkTo(const NodeId& peer, Time now)
 {
     if (const auto known = m_links.find(peer); known != m_links.end())
         return known->second;
-    return m_links.emplace(peer, Link{{randomNumber(), wire::fragmentBudget(m_codec.options())}, now})
-        .first->second;
+    return m_links.emplace(peer, Link{newSender(false), now}).first->second;
 }
 
 const Addresses& Peers::addresses()
@@ -107,19 +113,72 @@ void Peers::send(Time now, const NodeId& to, Message message)
     FragmentSender& fragments = link.sender;
     if (fragments.holds(message))
         return;
-    const bool mustWait = fragments.keepOrder(message);
-    const wire::Envelope envelope = envelopeTo(to, ++m_packets);
+    bool isStreamed = isForStream(message);
+    if (auto* request = std::get_if<AppendEntries>(&message); request != nullptr && !isStreamed)
+        fragments.limitHeartbeat(*request);
+    else if (request != nullptr && !m_node.keepAlive.hasDatagramFor(to))
+        keepAliveWith(to, peer->second, *request);
+    const PacketId id{++m_packets, 0};
     if (m_node.recorder.isOn()) {
-        m_node.recorder.record(trace::PacketSent{envelope.id, to, message});
+        m_node.recorder.record(trace::PacketSent{id, to, message});
         m_node.recorder.flush();
     }
-    if (!m_codec.encodeAny(envelope, message, m_datagram))
+    if (!isStreamed || !fragments.packs()) {
+        if (!m_codec.encodeAny(envelopeTo(to, id.number), message, m_datagram))
+            return;
+        isStreamed = isStreamed || m_datagram.size() > m_codec.options().maxDatagram;
+    }
+    if (!isStreamed) {
+        m_node.io.send(m_datagram, peer->second);
+        if (isFromLeader(message) || isToLeader(message))
+            m_node.keepAlive.sent(to, peer->second, m_datagram);
         return;
-    if (mustWait || m_datagram.size() > m_codec.options().maxDatagram)
-        return fragments.push(message, std::exchange(m_datagram, {}), now);
-    m_node.io.send(m_datagram, peer->second);
-    if (isFromLeader(message) || isToLeader(message))
-        m_node.keepAlive.sent(to, peer->second, m_datagram);
+    }
+    if (fragments.packs()) {
+        m_datagram.clear();
+        if (!wire::appendLine(m_datagram, id, message))
+            return;
+    }
+    const Time time = clock();
+    fragments.push(message, m_datagram, time);
+    if (time - m_transmittedAt > maxGathering)
+        transmit();
+}
+
+// A new leader may stall before its first heartbeat. The datagram is not recorded, so it takes no packet number.
+void Peers::keepAliveWith(const NodeId& to, const UdpAddress& address, const AppendEntries& request)
+{
+    const AppendEntries heartbeat{request.term, request.leaderId, request.prevLogIndex, request.prevLogTerm,
+                                  {},           Index(),          request.round};
+    if (m_codec.encodeAny(envelopeTo(to, 0), heartbeat, m_datagram))
+        m_node.keepAlive.sent(to, address, m_datagram);
+}
+
+void Peers::transmit()
+{
+    const Time time = m_transmittedAt = clock();
+    for (auto& each : m_links) {
+        each.second.sender.transmit(time,
+                                    [&](wire::Fragment piece) { sendLink(each.first, std::move(piece)); });
+        if (const auto reply = each.second.receiver.dueReply(time))
+            sendLink(each.first, *reply);
+    }
+}
+
+std::optional<Time> Peers::transmitAt() const
+{
+    std::optional<Time> next;
+    for (const auto& [peer, link] : m_links) {
+        for (const std::optional<Time>& deadline : {link.sender.deadline(), link.receiver.deadline()})
+            next = deadline && (!next || *deadline < *next) ? deadline : next;
+    }
+    return next;
+}
+
+std::size_t Peers::windowTo(const NodeId& peer) const
+{
+    const auto link = m_links.find(peer);
+    return link != m_links.end() ? link->second.sender.windowBytes() : 0;
 }
 
 // Link messages are not recorded, so they take no packet number.
@@ -152,6 +211,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     if (link.history && (!fits(to, link) || m_roster.history().continues(*link.history)))
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
+    disks.packs = true;
     disks.machine = machine();
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
@@ -226,8 +286,7 @@ void Peers::serve(Time now)
                 sendDisks(id, now, isLeaderless);
         }
     }
-    for (auto& link : m_links)
-        link.second.sender.transmit(now, [&](const wire::Fragment& piece) { sendLink(link.first, piece); });
+    transmit();
 }
 
 // Marks are stored only here, so that they cost one write a second, and none in an idle cluster.
@@ -374,10 +433,7 @@ void Peers::watchSilence(const NodeId& member, Time now)
 
 Time Peers::deadline() const
 {
-    Time next = std::min(m_tickDue, m_disksDue);
-    for (const auto& [peer, link] : m_links)
-        next = std::min(next, link.sender.deadline().value_or(next));
-    return next;
+    return std::min(m_tickDue, m_disksDue);
 }
 
 // ---------------------------------------------------------------- for a leader that gives way

@@ -36,13 +36,21 @@ public:
         const std::optional<std::string>& failure; // once there is one, the replica takes no more input
     };
 
+    // Messages that arise together share their pieces, but none waits longer than this for the others.
+    static constexpr Duration maxGathering{1'000};
+
     // `seed` gives the random numbers of this start.
     Peers(const Parts& parts, Roster roster, Incarnation incarnation, std::uint64_t seed);
 
     void send(Time now, const NodeId& to, Message message);
-    void receive(Time now, std::string_view datagram, const UdpAddress& from);
+    // True if the datagram has only moved entries or requests along, so that serve() may wait for the next one.
+    bool receive(Time now, std::string_view datagram, const UdpAddress& from);
     void serve(Time now); // after each input, and at deadline()
     Time deadline() const;
+    // The streams go by clock(), so that their round trips are true. serve() transmits too.
+    void transmit();
+    std::optional<Time> transmitAt() const;
+    std::size_t windowTo(const NodeId& peer) const;
 
     // What has happened in the node.
     void wrote() { m_hasWritten = true; }
@@ -146,6 +154,8 @@ private:
     };
 
     std::uint64_t randomNumber();
+    FragmentSender newSender(bool packs);
+    void keepAliveWith(const NodeId& to, const UdpAddress& address, const AppendEntries& request);
     Link& linkTo(const NodeId& peer, Time now);
     wire::Envelope envelopeTo(const NodeId& peer, std::uint64_t packet) const;
     bool sendLink(const NodeId& to, const wire::LinkMessage& message); // false if it does not fit a datagram
@@ -172,13 +182,14 @@ private:
     static bool isOutlined(const Link& link, const Message& message);
 
     // peersreceiving.cpp
+    void take(Time now, wire::DecodedAny decoded, const UdpAddress& from);
     void turnAwayEarlierRelease(Time now, const NodeId& sender, const UdpAddress& from);
     bool admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from);
     bool showsMove(Time now, const wire::Envelope& envelope, const Message& body, const UdpAddress& from);
     void refuse(const NodeId& peer, const UdpAddress& address, bool asks);
     void turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, bool isLeader,
                   const UdpAddress& from);
-    void meetStart(Time now, Link& link, const wire::Envelope& envelope);
+    void meetStart(Time now, Link& link, const wire::Envelope& envelope, bool packs);
     bool isOpen(const Link& link, const wire::Envelope& envelope);
     bool trusts(Time now, const wire::Envelope& envelope);
     void greetAgain(Time now, const Link& link, const NodeId& peer, bool asks);
@@ -189,7 +200,7 @@ private:
     void checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks);
     void beginRecovery(Time now);
     void renameOwnDisk();
-    void takeFragment(Time now, Link& link, const NodeId& from, wire::Fragment fragment);
+    void takeFragment(Time now, Link& link, const wire::Envelope& envelope, wire::Fragment fragment);
     void deliver(Time now, const wire::Datagram& datagram);
 
     Parts m_node;
@@ -208,6 +219,7 @@ private:
     std::map<NodeId, Link> m_links;
     std::optional<Time> m_leaderHeardAt;
     std::set<NodeId> m_formerMembers; // of a cluster that this node has founded with another file
+    Time m_transmittedAt{};           // by clock()
     Time m_tickDue{}, m_disksDue{};
     std::uint64_t m_reviewedVersion = 0; // of the history
     bool m_declines = false;

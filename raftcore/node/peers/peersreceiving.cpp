@@ -2,6 +2,7 @@
 // A datagram must come from its sender's address, after that sender's greeting, and from a disk that is trusted.
 #include "raftcore/node/peers/peers.h"
 #include "raftcore/node/requests/forwardresults.h"
+#include "raftcore/wire/packed.h"
 
 #include <algorithm>
 #include <utility>
@@ -52,9 +53,18 @@ std::vector<std::pair<Index, Term>> entriesOfLeader(const wire::LogPoint& commit
 
 } // namespace
 
-void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
+bool Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
 {
     wire::DecodedAny decoded = m_codec.decodeAny(datagram);
+    const auto* whole = std::get_if<wire::Datagram>(&decoded);
+    const bool isRoutine =
+        whole != nullptr ? std::holds_alternative<EntriesAccepted>(whole->body) : wire::isPacked(datagram);
+    take(now, std::move(decoded), from);
+    return isRoutine;
+}
+
+void Peers::take(Time now, wire::DecodedAny decoded, const UdpAddress& from)
+{
     if (const auto* rejection = std::get_if<wire::Rejection>(&decoded))
         return m_node.log.rejected(now, from, *rejection);
     const auto* whole = std::get_if<wire::Datagram>(&decoded);
@@ -72,6 +82,7 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
 
     Link& link = linkTo(envelope.src, now);
     link.heardAt = now;
+    link.sender.peerHeard();
     if ((disks != nullptr || link.start.sent(envelope)) && std::exchange(link.isReportedSilent, false))
         m_node.log.answersAgain(envelope.src);
     if (disks != nullptr)
@@ -85,9 +96,9 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     } else if (whole != nullptr) {
         deliver(now, *whole);
     } else if (auto* fragment = std::get_if<wire::Fragment>(&piece->body)) {
-        takeFragment(now, link, envelope.src, std::move(*fragment));
+        takeFragment(now, link, envelope, std::move(*fragment));
     } else {
-        link.sender.acknowledge(std::get<wire::FragmentReceived>(piece->body), now);
+        link.sender.acknowledge(std::get<wire::FragmentReceived>(piece->body), clock());
     }
 }
 
@@ -193,7 +204,7 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
 void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
 {
     wire::Disks refusal;
-    refusal.refuses = true;
+    refusal.refuses = refusal.packs = true;
     refusal.asks = asks;
     if (m_codec.encodeAny(envelopeTo(peer, 0), refusal, m_datagram))
         m_node.io.send(m_datagram, address);
@@ -201,7 +212,7 @@ void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
 
 // ---------------------------------------------------------------- the greeting
 
-void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
+void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope, bool packs)
 {
     link.start = {envelope.disk, envelope.incarnation};
     link.metAt = now;
@@ -212,7 +223,7 @@ void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
     link.verdict.reset();
     link.provesAfter.reset();
     link.machine.reset();
-    link.sender.startOver(now);
+    link.sender = newSender(packs);
 }
 
 bool Peers::isOpen(const Link& link, const wire::Envelope& envelope)
@@ -261,7 +272,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
 {
     using enum Roster::Kinship;
     if (!link.start.sent(envelope))
-        meetStart(now, link, envelope);
+        meetStart(now, link, envelope, disks.packs);
     Roster::Kinship kinship = m_roster.meet(envelope, disks, m_node.replica.raft());
     if (kinship == SameAfterDiscard) {
         m_node.keepAlive.clear();
@@ -373,16 +384,22 @@ void Peers::renameOwnDisk()
 
 // ---------------------------------------------------------------- messages
 
-void Peers::takeFragment(Time now, Link& link, const NodeId& from, wire::Fragment fragment)
+void Peers::takeFragment(Time now, Link& link, const wire::Envelope& envelope, wire::Fragment fragment)
 {
+    const bool isPacked = fragment.isPacked;
     std::vector<std::string> messages;
-    if (const auto reply = link.receiver.take(std::move(fragment), messages))
-        sendLink(from, *reply);
-    for (const std::string& message : messages) {
-        const wire::DecodedAny decoded = m_codec.decodeAny(message);
+    if (const auto reply = link.receiver.take(std::move(fragment), clock(), messages))
+        sendLink(envelope.src, *reply);
+    const auto deliverWhole = [&](const auto& decoded) {
         const auto* whole = std::get_if<wire::Datagram>(&decoded);
-        if (whole != nullptr && whole->envelope.src == from && !m_node.failure)
+        if (whole != nullptr && whole->envelope.src == envelope.src && !m_node.failure)
             deliver(now, *whole);
+    };
+    for (const std::string& message : messages) {
+        if (isPacked)
+            deliverWhole(m_codec.decodeLine(message, envelope));
+        else
+            deliverWhole(m_codec.decodeAny(message));
     }
 }
 

@@ -15,10 +15,12 @@ constexpr int jitterAllowance = 3;       // Jitter alone rarely adds more than t
 constexpr Duration minQueueDelay = 1ms;  // A shorter one is noise.
 constexpr Duration measuringPeriod = 2s;
 
-constexpr std::size_t maxBytes = 1U << 20U; // half of what a receiver holds behind a missing piece
 constexpr std::size_t minPieces = 2;
 constexpr std::size_t firstPieces = 10; // as in TCP (RFC 6928)
-// A loss without a queue is probably random, and must not slow the link to a crawl. So it halves the window only down to
+// A link may lose this share whatever is sent. A window that shrank for it could never fill a long link.
+constexpr double maxNoise = 0.05;
+constexpr std::size_t minCountedPieces = 64; // Among fewer, two losses would exceed that share.
+// A higher loss without a queue may still be random, and must not slow the link to a crawl. So it halves the window only down to
 // a size that fits the smallest usual socket buffer. Below that, it costs one piece, so the window falls only if more than
 // a fifth is lost.
 constexpr std::size_t minHalvedBytes = 48U << 10U;
@@ -26,21 +28,22 @@ constexpr std::size_t minLossyBytes = 16U << 10U, minLossyPieces = 8;
 
 } // namespace
 
-SendWindow::SendWindow(std::size_t pieceBytes)
+SendWindow::SendWindow(std::size_t pieceBytes, std::size_t maxBytes)
     : m_pieceBytes(pieceBytes)
+    , m_maxBytes(maxBytes)
     , m_minBytes(minPieces * pieceBytes)
     , m_bytes(std::max(m_minBytes, std::min(firstPieces * pieceBytes, minHalvedBytes)))
     , m_queueLimit(maxQueueDelay)
 { }
 
-bool SendWindow::hasRoom(std::size_t piecesInFlight) const
+bool SendWindow::hasRoom(std::size_t bytesInFlight) const
 {
-    return piecesInFlight * m_pieceBytes < (m_measuresAfter ? std::min(m_drainedBytes, m_bytes) : m_bytes);
+    return bytesInFlight < (m_measuresAfter ? std::min(m_drainedBytes, m_bytes) : m_bytes);
 }
 
 // A route can become longer, so the link is measured again and again. For that, the window falls to three quarters of
 // what the link holds without a queue. The windows for all peers do so at the same time, because they may share one queue.
-void SendWindow::beforeSending(Time now, std::size_t piecesInFlight, std::uint64_t newestRound)
+void SendWindow::beforeSending(Time now, std::size_t bytesInFlight, std::uint64_t newestRound)
 {
     const std::int64_t period = now / measuringPeriod;
     if (std::exchange(m_measuredIn, period) == period)
@@ -48,7 +51,7 @@ void SendWindow::beforeSending(Time now, std::size_t piecesInFlight, std::uint64
     m_queueLimit = std::min(m_queueLimit + minQueueDelay / 2, maxQueueDelay);
     m_measuresAfter = newestRound;
     m_drainedBytes = m_bytes;
-    if (piecesInFlight > 0 && m_mean > Duration::zero()) {
+    if (bytesInFlight > 0 && m_mean > Duration::zero()) {
         const double share = 0.75 * m_empty / m_mean;
         m_drainedBytes = std::max(m_minBytes, static_cast<std::size_t>(share * static_cast<double>(m_bytes)));
     }
@@ -59,8 +62,10 @@ bool SendWindow::showsQueue(Duration roundTrip, Duration longerThan) const
     return roundTrip > m_empty + longerThan + jitterAllowance * m_jitter;
 }
 
-void SendWindow::acknowledged(Duration roundTrip, std::uint64_t round, std::size_t piecesInFlight)
+void SendWindow::acknowledged(Duration roundTrip, std::uint64_t round, std::size_t bytes,
+                              std::size_t bytesInFlight)
 {
+    countLoss(bytes, false);
     if (m_answeredRound == 0)
         m_empty = m_last = m_mean = roundTrip;
     const Duration difference = std::chrono::abs(roundTrip - m_last);
@@ -78,22 +83,30 @@ void SendWindow::acknowledged(Duration roundTrip, std::uint64_t round, std::size
     }
     m_empty = std::min(m_empty, roundTrip);
 
-    const bool isUsed =
-        2 * (piecesInFlight + 1) * m_pieceBytes >= m_bytes; // Otherwise this says nothing about it.
+    const bool isUsed = 2 * bytesInFlight >= m_bytes; // Otherwise this says nothing about it.
     const bool isFull = showsQueue(roundTrip, m_queueLimit);
     // Each step shows only a round trip later, so a short queue needs small ones.
     const bool isNearOverflow = m_queueLimit < maxQueueDelay && showsQueue(m_mean, Duration::zero());
-    const std::size_t step = m_pieceBytes / (isNearOverflow ? 16 : 4);
+    const std::size_t step = bytes / (isNearOverflow ? 16 : 4);
     if (isFull) {
         m_isStarting = false;
         shrink(step, m_minBytes);
     } else if (isUsed) {
-        m_bytes = std::min(m_bytes + (m_isStarting ? m_pieceBytes : step), maxBytes);
+        m_bytes = std::min(m_bytes + (m_isStarting ? bytes : step), m_maxBytes);
     }
 }
 
-void SendWindow::lost(std::uint64_t round, std::uint64_t newestRound)
+void SendWindow::countLoss(std::size_t bytes, bool areLost)
 {
+    const auto span = static_cast<double>(std::max(m_bytes, minCountedPieces * m_pieceBytes));
+    m_lossRate += ((areLost ? 1 : 0) - m_lossRate) * std::min(static_cast<double>(bytes) / span, 1.0);
+}
+
+void SendWindow::lost(std::size_t bytes, std::uint64_t round, std::uint64_t newestRound)
+{
+    countLoss(bytes, true);
+    if (m_lossRate < maxNoise)
+        return;
     const bool isQueueFull = showsQueue(m_mean, minQueueDelay);
     if (!isQueueFull && m_bytes <= minHalvedBytes) {
         shrink(m_pieceBytes, std::max(minLossyBytes, minLossyPieces * m_pieceBytes));

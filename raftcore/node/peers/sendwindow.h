@@ -11,27 +11,32 @@ namespace raft {
 //
 // Heartbeats share the link with the pieces, and wait in the same queues. A window that grew until packets were lost
 // would fill those queues, and could cost the leader its term. So the window grows only while the round trip stays
-// close to that of the empty link, and shrinks when it does not, as in LEDBAT (RFC 6817). It also shrinks on a loss.
+// close to that of the empty link, and shrinks when it does not, as in LEDBAT (RFC 6817). It also shrinks when more is
+// lost than a noisy link explains.
 //
 // A `round` is the number of one transmission of a piece, and `newestRound` is that of the latest.
 class SendWindow {
 public:
-    explicit SendWindow(std::size_t pieceBytes);
+    SendWindow(std::size_t pieceBytes, std::size_t maxBytes);
 
-    [[nodiscard]] bool hasRoom(std::size_t piecesInFlight) const;
-    void beforeSending(Time now, std::size_t piecesInFlight, std::uint64_t newestRound);
-    void acknowledged(Duration roundTrip, std::uint64_t round, std::size_t piecesInFlight);
-    void lost(std::uint64_t round, std::uint64_t newestRound);
+    [[nodiscard]] std::size_t bytes() const { return m_bytes; }
+    [[nodiscard]] bool hasRoom(std::size_t bytesInFlight) const;
+    void beforeSending(Time now, std::size_t bytesInFlight, std::uint64_t newestRound);
+    void acknowledged(Duration roundTrip, std::uint64_t round, std::size_t bytes,
+                      std::size_t bytesInFlight); // with `bytes`
+    void lost(std::size_t bytes, std::uint64_t round, std::uint64_t newestRound);
 
 private:
     [[nodiscard]] bool showsQueue(Duration roundTrip, Duration longerThan) const;
+    void countLoss(std::size_t bytes, bool areLost);
     void shrink(std::size_t bytes, std::size_t floor);
 
-    std::size_t m_pieceBytes;
+    std::size_t m_pieceBytes, m_maxBytes;
     std::size_t m_minBytes, m_bytes; // m_bytes is never below m_minBytes
     bool m_isStarting = true;        // It doubles with each round trip, until the link is full.
     std::uint64_t m_halvedIn = 0;    // the newest round at the last halving
     Duration m_queueLimit;           // It falls when a queue overflows, and then rises slowly.
+    double m_lossRate = 0;           // of about the last window
 
     // Round trips. All are zero before the first answer.
     Duration m_empty{}; // the shortest since the link was last measured

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // How kept entries get into a snapshot, and out of it again.
 #include "raftcore/consensus/assertions.h"
-#include "raftcore/node/replica/bytes.h"
 #include "raftcore/node/replica/committedlog.h"
+#include "raftcore/wire/bytes.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -48,6 +48,7 @@ public:
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void setSnapshotCheck(Raft::SnapshotCheck check) { m_raft.setSnapshotCheck(std::move(check)); }
+    void setLinkWindow(Raft::LinkWindow window) { m_raft.setLinkWindow(std::move(window)); }
     void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void end(OldBehavior behavior)
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/replica/sessiontable.h"
 
-#include "raftcore/node/replica/bytes.h"
+#include "raftcore/wire/bytes.h"
 
 #include <algorithm>
 #include <charconv>

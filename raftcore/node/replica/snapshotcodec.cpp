@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/replica/snapshotcodec.h"
 
-#include "raftcore/node/replica/bytes.h"
+#include "raftcore/wire/bytes.h"
 
 namespace raft {
 

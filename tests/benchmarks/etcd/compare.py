@@ -5,6 +5,9 @@
 The workload "failover" crashes the leader while a client writes to a follower. It runs once, for a minute on each
 system. The script fails if our nodes fail a write in it, lose an accepted one, or have one twice in their log.
 
+The workload "distance" puts the same long and lossy link between the members of either system. It runs in a network
+namespace, so it needs Linux, iproute2 and /dev/net/tun.
+
 Both keep their data in TMPDIR, which should be on a real disk. Needs etcd-server, golang-go and golang-etcd-server-dev.
 """
 import argparse
@@ -17,6 +20,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+import distance
 import failover
 
 
@@ -29,23 +33,24 @@ def measure(*command):
     return float(subprocess.check_output(list(map(str, command))))
 
 
-def etcd_command(k, data, ports):
+def etcd_command(k, data, ports, is_far=False):
     """The first three ports are for clients, and the other three for peers."""
-    urls = [f"http://127.0.0.1:{port}" for port in ports]
-    return ["etcd", f"--name=m{k}", f"--data-dir={data}/{k}", f"--listen-client-urls={urls[k]}",
-            f"--advertise-client-urls={urls[k]}", f"--listen-peer-urls={urls[3 + k]}",
-            f"--initial-advertise-peer-urls={urls[3 + k]}",
-            "--initial-cluster=" + ",".join(f"m{j}={urls[3 + j]}" for j in range(3))]
+    client = f"http://127.0.0.1:{ports[k]}"
+    own, other = (distance.OWN_HOST, distance.OTHER_HOST) if is_far else ("127.0.0.1", "127.0.0.1")
+    return ["etcd", f"--name=m{k}", f"--data-dir={data}/{k}", f"--listen-client-urls={client}",
+            f"--advertise-client-urls={client}", f"--listen-peer-urls=http://{own}:{ports[3 + k]}",
+            f"--initial-advertise-peer-urls=http://{other}:{ports[3 + k]}",
+            "--initial-cluster=" + ",".join(f"m{j}=http://{other}:{ports[3 + j]}" for j in range(3))]
 
 
-def measure_etcd(*client):
+def measure_etcd(*client, far=()):
     ports = free_ports(6)
     with tempfile.TemporaryDirectory() as data, contextlib.ExitStack() as stack:
         for k in range(3):
             member = stack.enter_context(subprocess.Popen(
-                etcd_command(k, data, ports), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+                etcd_command(k, data, ports, bool(far)), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
             stack.callback(member.kill)
-        return measure(*client, *ports[:3])
+        return measure(*client, *ports[:3], *far)
 
 
 def print_floor(ours, request, rounds):
@@ -98,10 +103,19 @@ def compare_failover(ours, put, crashes):
         sys.exit("Our nodes failed, lost or repeated a write.")
 
 
+def compare_distances(build, put, options):
+    def measure_both(cell):
+        load, far = (cell.outstanding, options.seconds), (cell.size, cell.client)
+        return (measure(build / "bin/bench_embedded", *load, *free_ports(3), *far), measure_etcd(put, *load, far=far))
+
+    distance.compare(build / "bin/bench_link", measure_both, options.rounds, options.cells)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
-    parser.add_argument("--only", choices=("rates", "failover"), help='"rates" is every workload but failover')
+    parser.add_argument("--only", choices=("rates", "failover", "distance"), help='"rates" are those on loopback')
+    parser.add_argument("--cells", type=int, nargs="+", help="the rows of the workload distance, from 1")
     parser.add_argument("--rounds", type=int, default=3, help="of each workload but failover")
     parser.add_argument("--seconds", type=int, default=4, help="of each round that measures a commit rate")
     parser.add_argument("--crashes", type=int, default=20, help="of the leader, in the workload failover")
@@ -111,10 +125,12 @@ def main():
     put = options.build / "bin/bench_etcd_put"
     subprocess.run(["go", "build", "-o", put, Path(__file__).with_name("put.go")], check=True,
                    env={**os.environ, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode"})
-    if options.only != "failover":
+    if options.only in (None, "rates"):
         compare_rates(options.build / "bin/bench_embedded", put, options)
-    if options.only != "rates":
+    if options.only in (None, "failover"):
         compare_failover(options.build / "bin/bench_failover", put, options.crashes)
+    if options.only in (None, "distance"):
+        compare_distances(options.build, put, options)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@
 // 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. With "relay", it
 // is the client of one member, and carries out the commands that failover.py describes.
 //
-// usage: put OUTSTANDING SECONDS|large PORT PORT PORT
+// usage: put OUTSTANDING SECONDS|large PORT PORT PORT [BYTES leader|follower]
 // or:    put relay REQUEST_MS PORT
 package main
 
@@ -36,12 +36,12 @@ func connect(port string) *clientv3.Client {
 	return must(clientv3.New(clientv3.Config{Endpoints: []string{"127.0.0.1:" + port}, LogConfig: &logging}))
 }
 
-func leader(ports []string) *clientv3.Client {
+func member(ports []string, leads bool) *clientv3.Client {
 	limit, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	for k := 0; ; k++ {
 		client := connect(ports[k%len(ports)])
-		if status := must(client.Status(limit, client.Endpoints()[0])); status.Leader == status.Header.MemberId {
+		if status := must(client.Status(limit, client.Endpoints()[0])); status.Leader != 0 && (status.Leader == status.Header.MemberId) == leads {
 			return client
 		}
 		client.Close()
@@ -106,22 +106,28 @@ func main() {
 		return
 	}
 	outstanding := must(strconv.Atoi(os.Args[1]))
-	client := leader(os.Args[3:])
+	bytes, leads, warmUp := 16, true, time.Second
+	if len(os.Args) > 6 {
+		bytes, leads, warmUp = must(strconv.Atoi(os.Args[6])), os.Args[7] == "leader", 2*time.Second
+	}
+	client := member(os.Args[3:6], leads)
 	if os.Args[2] == "large" {
 		fillLargeState(client, outstanding)
 		return
 	}
 	seconds := must(strconv.Atoi(os.Args[2]))
+	value := strings.Repeat("v", bytes)
 	var sent, committed atomic.Int64
 	for k := 0; k < outstanding; k++ {
 		go func() {
 			for {
-				must(client.Put(context.Background(), fmt.Sprint("key", sent.Add(1)%1000), "0123456789abcdef"))
-				committed.Add(1)
+				if _, err := client.Put(context.Background(), fmt.Sprint("key", sent.Add(1)%1000), value); err == nil {
+					committed.Add(1)
+				}
 			}
 		}()
 	}
-	time.Sleep(time.Second) // to warm up
+	time.Sleep(warmUp)
 	committed.Store(0)
 	began := time.Now()
 	time.Sleep(time.Duration(seconds) * time.Second)

@@ -165,7 +165,7 @@ private Q_SLOTS:
         link.administer(link.hosts[0], client::AddMember{joiner.id(), joiner.address()},
                         [](const Answer&) { });
         link.hold = [&](const Host&, const Host&, std::string_view datagram) {
-            if (datagram.find("fragment") != std::string::npos && joiner.installedSnapshots == 0)
+            if (datagram.size() > 1'000 && joiner.installedSnapshots == 0)
                 joiner.diskHangsUntil = link.now() + writeMs * 1ms;
             return 0ms;
         };

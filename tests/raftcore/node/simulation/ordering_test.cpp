@@ -236,6 +236,31 @@ private Q_SLOTS:
         QCOMPARE(world.summary(), "30 ok");
     }
 
+    void theRoundTripIsTheLimit_data()
+    {
+        QTest::addColumn<int>("roundTripMs");
+        QTest::addColumn<int>("at");
+        QTest::addColumn<int>("bytes");
+        QTest::newRow("at the leader") << 30 << 0 << 16;
+        QTest::newRow("at a follower") << 30 << 1 << 16;
+        QTest::newRow("far, and larger") << 100 << 0 << 1'000;
+    }
+    void theRoundTripIsTheLimit()
+    {
+        QFETCH(const int, roundTripMs);
+        QFETCH(const int, at);
+        QFETCH(const int, bytes);
+        FarApart world(1, roundTripMs * 1ms);
+        world.sizeOfNext = [bytes] { return bytes; };
+        world.write(static_cast<std::size_t>(at), 1'000'000, 1'000);
+        const Duration each = roundTripMs * 1ms * (at + 1);
+        world.run(12 * each); // for the windows to grow
+        const qsizetype before = world.answers;
+        world.run(20 * each);
+        QCOMPARE(world.accepted.size(), world.answers);
+        QCOMPARE_GE(world.answers - before, 20 * 850);
+    }
+
     void theJudgeFindsAnOvertaking()
     {
         FarApart world(1);

@@ -142,6 +142,8 @@ void Process::resume()
             const auto [datagram, from] = std::move(m_socket.front());
             m_socket.pop_front();
             m_node.receive(datagram, from);
+            if (m_socket.empty() || m_busyUntil > m_world.now() || m_world.dice.oneIn(4))
+                m_node.receivedAll();
         } else {
             const auto action = std::move(m_inputs.front());
             m_inputs.pop_front();

@@ -8,7 +8,7 @@
 
 namespace raft::bytes {
 
-// How snapshots write numbers and texts: a number in groups of seven bits, the low ones first, each byte but the
+// How snapshots and packed datagrams write numbers and texts: a number in groups of seven bits, the low ones first, each byte but the
 // last with its highest bit set; a text as its length and its bytes.
 
 inline void putNumber(std::string& out, std::uint64_t number)
