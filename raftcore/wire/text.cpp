@@ -42,10 +42,29 @@ char shortEscape(char c)
     }
 }
 
+// The place of the first byte that must be escaped, or the end. Most text has none, so it looks at whole blocks.
+std::size_t findEscape(std::string_view text)
+{
+    std::size_t from = 0;
+    constexpr std::size_t block = 32;
+    for (; from + block <= text.size(); from += block) {
+        unsigned char found = 0;
+        for (std::size_t k = 0; k < block; ++k) {
+            const auto byte = static_cast<unsigned char>(text[from + k]);
+            found |= static_cast<unsigned char>((byte < 0x20) | (byte == '"') | (byte == '\\'));
+        }
+        if (found != 0)
+            break;
+    }
+    while (from < text.size() && escapeSize(text[from]) == 1)
+        ++from;
+    return from;
+}
+
 std::size_t escapedSize(std::string_view text)
 {
-    std::size_t size = 0;
-    for (const char c : text)
+    std::size_t size = findEscape(text);
+    for (const char c : text.substr(size))
         size += escapeSize(c);
     return size;
 }
@@ -94,7 +113,7 @@ void appendEscaped(std::string& out, std::string_view text)
 {
     constexpr std::string_view digits = "0123456789abcdef";
     std::size_t plain = 0; // from here on nothing is written yet
-    for (std::size_t i = 0; i < text.size(); ++i) {
+    for (std::size_t i = findEscape(text); i < text.size(); ++i) {
         const std::uint8_t size = escapeSize(text[i]);
         if (size == 1)
             continue;

@@ -135,10 +135,13 @@ MUTANTS = [
     ("a leader refuses a condition from its own view", N + "requests/requests.cpp",
      "    if (pending.isConfirmed)\n", "    if (pending.isThroughLog())\n"),
     ("the retry of a conditional batch is refused", N + "requests/conditions.cpp", "if (acceptIfDone(pending))", "if (false)"),
-    ("a batch is resent too early, to a leader whose log has it", N + "clients/resending.cpp", "(!holdsCopy(pending) && (", "(true && ("),
+    ("a batch is resent too early, to a leader whose log has it", N + "clients/resending.cpp", "(isInDoubt(pending) && holdsCopy(pending))", "false"),
     ("a batch is resent too early, without its guard", N + "clients/resending.cpp", "    m_guardedIn = raft().currentTerm();\n", "    return std::nullopt;\n"),
-    ("a batch that a snapshot may hold is resent", N + "replica/replicasnapshots.cpp", "    m_own.noteHidden(snapshot.term);\n", ""),
+    ("a batch that a snapshot may hold is resent", N + "replica/replicasnapshots.cpp", "    m_own.noteHidden(snapshot);\n", ""),
     ("a lost forward is never resent", N + "clients/reminders.cpp", "    if (!isWithPresentLeader(pending))\n", "    if (true)\n"),
+    ("a leader takes forwards as they come", N + "followers/turns.cpp", "return after <= turns.entered", "return true || after <= turns.entered"),
+    ("an append is resent behind a later one", N + "clients/resending.cpp", " || laterThan(pending).placed > pending.id", ""),
+    ("a node denies a batch that it has never seen applied", N + "followers/forwardedrequests.cpp", " && m_recent.knowsAll(question)", ""),
     ("a restore drops the kept entries", N + "operations/newcluster.cpp", ", committed.encodeLater(log, last, shift)", ""),
     ("a doubled command of a session is done again", "raftcore/node/replica/sessiontable.cpp",
      "    return session.replies.contains(entry.serial) ? Standing::Repeated : Standing::New;", "    return session.replies.contains(entry.serial + 1) ? Standing::Repeated : Standing::New;"),
@@ -214,7 +217,7 @@ MUTANTS = [
      "            return request->prevLogIndex + k;\n", "            break;\n"),
     ("a leader ignores a follower with more commits", N + "peers/peersreceiving.cpp",
      "changed ? *changed : datagram.body", "datagram.body"),
-    ("fragments wait for a follower that has restarted", N + "peers/peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
+    ("fragments wait for a follower that has restarted", N + "peers/peersreceiving.cpp", "link.sender = newSender(packs);", "(void)packs;"),
     ("a forced recovery begins no epoch", N + "embedded/embeddednode.cpp", "m_peers->beginEpoch(m_now);", "(void)0;"),
     ("logs that contradict each other are joined", N + "peers/loghistory.cpp",
      "    return (other.epoch.number == m_own.epoch.number && other.epoch != m_own.epoch)\n",
@@ -301,14 +304,15 @@ def class_in(file):
 def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
-    own_test = {"machinechoice": "mixedoptions_test", "sendwindow": "catchingup_test"}.get(stem)
+    own_test = {"machinechoice": "mixedoptions_test", "sendwindow": "catchingup_test",
+                "forwardedrequests": "ordering_test"}.get(stem)
     if own_test:
         yield own_test, own_test, [], 300
         return
     if path.startswith(N) and stem != "sessiontable":
         yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
         yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
-        if stem == "resending":  # An embedded node always has no-ops, so only the Lab needs a guard.
+        if stem in ("resending", "reminders", "turns"):  # Only the Lab needs a guard, and has no stream.
             yield "the monitor", "test_tools", class_in("raftcore/scenario/soak/answers_test.cpp") + ["theContractHoldsUnderChaos"], 300
         # Some bugs need a rare file together with a rare slip.
         yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900

@@ -433,15 +433,22 @@ void EmbeddedNode::diskFailed(const std::string& error)
 
 void EmbeddedNode::submit(std::vector<ClientRequest> requests)
 {
-    handle([&] {
-        for (std::size_t k = 0; m_recorder.isOn() && k < requests.size(); ++k) {
-            limitNumbers(requests[k]);
-            m_recorder.requested(requests[k]);
-        }
-        m_replica->submit(m_now, std::exchange(requests, {}), *this);
-    });
-    for (const ClientRequest& untaken : requests)
-        m_io.answer(untaken.serial, RequestRejected{why::NodeDown{}});
+    // One large step would keep the disks and the followers idle until its end, and the answers would come back as one again.
+    constexpr std::ptrdiff_t perStep = 64;
+    for (auto first = requests.begin(); first != requests.end();) {
+        const auto end = std::ranges::next(first, perStep, requests.end());
+        std::vector<ClientRequest> some(std::make_move_iterator(std::exchange(first, end)),
+                                        std::make_move_iterator(end));
+        handle([&] {
+            for (std::size_t k = 0; m_recorder.isOn() && k < some.size(); ++k) {
+                limitNumbers(some[k]);
+                m_recorder.requested(some[k]);
+            }
+            m_replica->submit(m_now, std::exchange(some, {}), *this);
+        });
+        for (const ClientRequest& untaken : some)
+            m_io.answer(untaken.serial, RequestRejected{why::NodeDown{}});
+    }
 }
 
 void EmbeddedNode::administer(std::uint64_t serial, const AdminOrder& order)

@@ -273,7 +273,12 @@ void Requests::giveUp(OpenRequest& pending)
     Why reason = why::TimedOut{waited};
     if (pending.is<stage::Waiting>() && !pending.isConfirmed && !mayBeDone) {
         const std::optional<NodeId> target = pending.mayBeResent() ? raft().transferTarget() : std::nullopt;
-        reason = target ? Why(why::Transferring{*target}) : Why(why::NoLeader{waited});
+        const std::optional<NodeId> leader = raft().leader();
+        const bool hasLeader = leads() || (leader && raft().hasHeard(*leader, now() - raft().options().electionTimeoutMin));
+        if (target)
+            reason = why::Transferring{*target};
+        else if (!pending.isOrdered || !hasLeader) // Otherwise it has waited for its turn.
+            reason = why::NoLeader{waited};
     }
     using enum RequestRejected::Class;
     reject(pending, std::move(reason), pending.isTried() && pending.changesState() ? OutcomeUnknown : Refused);

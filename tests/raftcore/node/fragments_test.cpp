@@ -3,6 +3,7 @@
 
 #include "raftcore/node/peers/fragments.h"
 #include "raftcore/wire/codec.h"
+#include "raftcore/wire/packed.h"
 #include "tests/support/testclass.h"
 
 #include <random>
@@ -55,17 +56,20 @@ struct LossyLink {
                 ++sent;
                 carry(fragment);
             });
+            if (const auto reply = receiver.dueReply(now))
+                carry(*reply);
             if (!sender.deadline() || now >= end)
                 return;
-            if (underWay.empty() || *sender.deadline() < underWay.begin()->first) {
-                now = std::max(now, *sender.deadline());
+            const Time due = std::min(*sender.deadline(), receiver.deadline().value_or(Time::max()));
+            if (underWay.empty() || due < underWay.begin()->first) {
+                now = std::max(now, due);
                 continue;
             }
             now = std::max(now, underWay.begin()->first);
             const wire::LinkMessage message = underWay.extract(underWay.begin()).mapped();
             if (const auto* reply = std::get_if<wire::FragmentReceived>(&message))
                 sender.acknowledge(*reply, now);
-            else if (const auto answer = receiver.take(std::get<wire::Fragment>(message), received))
+            else if (const auto answer = receiver.take(std::get<wire::Fragment>(message), now, received))
                 carry(*answer);
             peakBytes = std::max(peakBytes, receiver.heldBytes());
         }
@@ -74,8 +78,13 @@ struct LossyLink {
     std::string noise(std::size_t size)
     {
         std::string bytes(size, '\0');
-        std::ranges::generate(bytes, [this] { return static_cast<char>(random()); });
+        std::ranges::generate(bytes, [this] { return static_cast<char>(random() | 0x10U); }); // no line feed
         return bytes;
+    }
+
+    void push(const Message& message, const std::string& encoded)
+    {
+        sender.push(message, sender.packs() ? encoded + '\n' : encoded, now);
     }
 };
 
@@ -85,6 +94,13 @@ class FragmentsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase_data()
+    {
+        QTest::addColumn<bool>("packs");
+        QTest::newRow("packed") << true;
+        QTest::newRow("JSON") << false;
+    }
+
     void messagesArriveWholeAndInOrder_data()
     {
         QTest::addColumn<int>("pieceBytes");
@@ -101,11 +117,12 @@ private Q_SLOTS:
         QFETCH(const unsigned, lossPercent);
         QFETCH(const int, delayMs);
         const auto piece = static_cast<std::size_t>(pieceBytes);
-        LossyLink link{{7, piece}, {}, lossPercent, delayMs * 1ms};
+        QFETCH_GLOBAL(const bool, packs);
+        LossyLink link{{7, piece, packs}, {}, lossPercent, delayMs * 1ms};
         std::vector<std::string> messages;
         for (const std::size_t size : {std::size_t{1}, piece, std::size_t{1} << 20U, piece + 1, 3 * piece}) {
             messages.push_back(link.noise(size));
-            link.sender.push(forwardNumber(messages.size()), messages.back(), link.now);
+            link.push(forwardNumber(messages.size()), messages.back());
         }
         link.run();
         QVERIFY(link.received == messages);
@@ -125,29 +142,32 @@ private Q_SLOTS:
     void theLinkGoesOnAfterARestartOrSilence()
     {
         QFETCH(const char, trouble);
-        LossyLink link{{7, 500}};
-        link.sender.push(forwardNumber(1), link.noise(1U << 20U), link.now);
+        QFETCH_GLOBAL(const bool, packs);
+        LossyLink link{{7, 500, packs}};
+        link.push(forwardNumber(1), link.noise(1U << 20U));
         link.run(10ms);
         QVERIFY(link.receiver.heldBytes() > 0);
         if (trouble == 'r')
             link.receiver = {};
         if (trouble == 's')
-            link.sender = {8, 500};
+            link.sender = {8, 500, packs};
         link.lossPercent = trouble == 'c' ? 100 : 0;
         link.run();
         QCOMPARE(link.sender.queuedBytes(), 0U);
         link.lossPercent = 0;
         link.underWay.clear();
         const std::string next = link.noise(5'000);
-        link.sender.push(forwardNumber(2), next, link.now);
+        link.push(forwardNumber(2), next);
         link.run();
-        QVERIFY(link.received == std::vector{next});
+        QVERIFY(!link.received.empty() && link.received.back() == next);
+        QVERIFY(link.received.size() == 1 || (trouble == 'r' && link.received.front().size() < 1U << 20U));
     }
 
     void lateRepliesDoNotRepeatTheWholeWindow()
     {
-        LossyLink link{{7, 500}, {}, 0, 2ms, 0ms};
-        link.sender.push(forwardNumber(1), link.noise(1U << 20U), link.now);
+        QFETCH_GLOBAL(const bool, packs);
+        LossyLink link{{7, 500, packs}, {}, 0, 2ms, 0ms};
+        link.push(forwardNumber(1), link.noise(1U << 20U));
         link.run(20ms);
         link.now += 500ms; // the sender was held up, and its replies wait in the socket
         link.run();
@@ -157,7 +177,7 @@ private Q_SLOTS:
 
     void memoryIsBounded()
     {
-        FragmentSender sender(7, 500);
+        FragmentSender sender(7, 500, true);
         for (std::uint64_t request = 0; request < 80; ++request)
             sender.push(forwardNumber(request), std::string(1U << 20U, 'x'), Time());
         QCOMPARE(sender.queuedBytes(), FragmentSender::maxQueuedBytes);
@@ -167,21 +187,82 @@ private Q_SLOTS:
              {0U, 1U}) { // a message without an end, and one without a beginning
             FragmentReceiver receiver;
             for (std::uint64_t number = firstToArrive; number < 400; ++number) {
-                receiver.take({7, number, 0, number == 399, std::string(60'000, 'x')}, messages);
+                receiver.take({7, number, 0, number == 399, std::string(60'000, 'x')}, Time(), messages);
                 QVERIFY(receiver.heldBytes() <= wire::largestMessage);
             }
         }
         QVERIFY(messages.empty());
     }
 
-    void nothingOvertakesWaitingEntries()
+    void aHeartbeatAsksOnlyForWhatHasArrived()
     {
-        FragmentSender sender(7, 500);
+        FragmentSender sender(7, 500, true);
         sender.push(appendAfter(9, 1), "large", Time());
         QVERIFY(sender.holds(appendAfter(9, 1)) && !sender.holds(appendAfter(9, 0)));
-        Message later = appendAfter(10, 1), earlier = appendAfter(8, 1), heartbeat = appendAfter(11, 0);
-        QVERIFY(sender.keepOrder(later) && !sender.keepOrder(earlier) && !sender.keepOrder(heartbeat));
-        QVERIFY(heartbeat == Message(appendAfter(9, 0)));
+        AppendEntries later = appendAfter(11, 0), earlier = appendAfter(8, 0);
+        sender.limitHeartbeat(later);
+        sender.limitHeartbeat(earlier);
+        QVERIFY(later == appendAfter(9, 0) && earlier == appendAfter(8, 0));
+    }
+
+    void smallMessagesShareTheirPieces()
+    {
+        LossyLink link{{7, 1'000, true}, {}, 0, 15ms, 0ms};
+        for (std::uint64_t request = 0; request < 1'000; ++request)
+            link.push(forwardNumber(request), link.noise(99));
+        link.run();
+        QCOMPARE(link.received.size(), 1'000U);
+        QCOMPARE(link.sent, 100U);
+    }
+
+    void aResultDoesNotWaitForTheWholeLog()
+    {
+        LossyLink link{{7, 1'000, true}};
+        for (std::uint64_t index = 0; index < 20; ++index)
+            link.push(appendAfter(index, 1), link.noise(100'000));
+        link.run(5ms);
+        link.push(ForwardResult{}, "result");
+        link.run();
+        QCOMPARE(link.received.at(1), "result");
+    }
+
+    void aLittleLossDoesNotSlowALongLink()
+    {
+        const auto timeAt = [](unsigned lossPercent) {
+            LossyLink link{{7, 1'000, true}, {}, lossPercent, 15ms, 0ms};
+            for (std::uint64_t request = 0; request < 30; ++request)
+                link.push(forwardNumber(request), std::string(1'000'000, 'x'));
+            link.run();
+            return link.received.size() == 30 ? link.now : Time(1h);
+        };
+        QVERIFY(timeAt(0) < 1s);
+        QVERIFY(timeAt(1) < 2s);
+    }
+
+    void aPackedDatagramIsTakenOnlyWholeAndWithTheKey()
+    {
+        const wire::Envelope envelope{NodeId("S1"), NodeId("S2"),   {}, "raft",
+                                      "d41f",       Incarnation(2), 7,  wire::DiskState::First,
+                                      "none"};
+        wire::Codec codec({"raft", 7, QByteArray(100, 'k'), wire::networkDatagram, NodeId("S2"), {}});
+        std::string text;
+        QVERIFY(codec.encodeAny(envelope, wire::LinkMessage(wire::Fragment{1, 2, 2, false, "data", 3, true}),
+                                text));
+        const auto causeAt = [](wire::Codec& receiver, std::string_view bytes) {
+            const wire::DecodedAny decoded = receiver.decodeAny(bytes);
+            const auto* rejection = std::get_if<wire::Rejection>(&decoded);
+            return rejection != nullptr ? std::optional(rejection->cause) : std::nullopt;
+        };
+        QVERIFY(!causeAt(codec, text));
+        for (std::size_t place = 0; place < text.size(); ++place) {
+            std::string changed = text;
+            changed[place] ^= 2;
+            QVERIFY(causeAt(codec, changed) && causeAt(codec, text.substr(0, place)));
+        }
+        wire::Codec otherKey({"raft", 7, QByteArray(99, 'k'), wire::networkDatagram, NodeId("S2"), {}});
+        wire::Codec otherCookie({"raft", 8, QByteArray(100, 'k'), wire::networkDatagram, NodeId("S2"), {}});
+        QVERIFY(causeAt(otherKey, text) == wire::Cause::BadMac);
+        QVERIFY(causeAt(otherCookie, text) == wire::Cause::BadCookie);
     }
 
     void linkMessagesFitEveryDatagramSize()
@@ -190,8 +271,8 @@ private Q_SLOTS:
         const NodeId a("aaaaaaaaaaaaaaa"), b("bbbbbbbbbbbbbbb");
         constexpr std::uint64_t large = Term::limit - 1;
         const wire::DiskRecord record{a, "0123456789abcdef", wire::DiskState::Replaced};
-        const wire::Envelope envelope{a,     b,           {}, longest, record.disk, Incarnation(large),
-                                      large, record.state};
+        const wire::Envelope envelope{
+            a, b, {}, longest, record.disk, Incarnation(large), large, record.state, "none"};
         for (const std::size_t size :
              {wire::smallestDatagramLimit, wire::networkDatagram, wire::largestUdpPayload}) {
             wire::Codec codec({longest, large, QByteArray("key"), size, b, {}});
@@ -199,12 +280,16 @@ private Q_SLOTS:
             for (const wire::LinkMessage& message :
                  {wire::LinkMessage(wire::Fragment{large, large, large, false, data, large}),
                   {wire::FragmentReceived{1, 2, 3, 4}},
+                  {wire::Fragment{large, large, large, false,
+                                  std::string(wire::packedBudget(codec.options()), '\xff'), large, true}},
+                  {wire::FragmentReceived{1, 2, 3, 4, true, 5, 6us}},
                   {wire::Disks{{wire::Disks::maxRecords, record}}}}) {
                 std::string text;
                 QVERIFY(codec.encodeAny(envelope, message, text) && text.size() <= size);
                 const auto decoded = std::get<wire::LinkDatagram>(codec.decodeAny(text));
                 QVERIFY(decoded.envelope == envelope && decoded.body == message);
-                QVERIFY(std::get<wire::Rejection>(codec.decode(text)).cause == wire::Cause::Unsupported);
+                QVERIFY(std::get<wire::Rejection>(codec.decode(text)).cause
+                        == (wire::isPacked(message) ? wire::Cause::NotJson : wire::Cause::Unsupported));
             }
         }
     }
@@ -234,7 +319,8 @@ private Q_SLOTS:
                                    last.term,
                                    {},
                                    false,
-                                   wire::Machine{false, true}};
+                                   wire::Machine{false, true},
+                                   true};
         const std::string data(wire::fragmentBudget(codec.options()), '\xff');
         for (const wire::LinkMessage& message :
              {wire::LinkMessage(greeting), {wire::Fragment{random, count, count, true, data, count}}}) {

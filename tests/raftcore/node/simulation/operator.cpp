@@ -78,6 +78,7 @@ Operator::Operator(std::uint64_t seed)
     m_world.foundsAsBefore = keeps == EverythingAsStore || m_dice.oneIn(4);
     m_isPlainLog = keeps == Everything;
     m_common.plainLog = m_isPlainLog && m_world.foundsAsBefore; // Most plain logs have the default options.
+    m_world.hidesPacking = seed % 8 == 0;
     m_world.allowsTrims = m_dice.oneIn(2);
     m_clients.beginLog(keeps);
 }

@@ -149,7 +149,7 @@ private Q_SLOTS:
         logs.compact();
         logs.hosts[1].side = 0;
         logs.hold = [](const Host&, const Host&, std::string_view datagram) {
-            return datagram.find("fragment") != std::string::npos ? 500ms : 0ms;
+            return datagram.find("append_entries_res") != std::string::npos ? 500ms : 0ms;
         };
         QVERIFY(logs.read(1).endsWith("x,last,set x 1,a,set x 2,b,set x 3"));
         QVERIFY(logs.hosts[1].status().appliedIndex < logs.hosts[0].status().appliedIndex);

@@ -142,8 +142,15 @@ void World::forceRecovery(Host& host)
 
 // ---------------------------------------------------------------- the network
 
-void World::send(const Host& from, const std::string& datagram, const UdpAddress& to)
+void World::send(const Host& from, std::string datagram, const UdpAddress& to)
 {
+    constexpr std::string_view packs = R"(,"packs":true)";
+    if (const std::size_t place = hidesPacking ? datagram.find(packs) : std::string::npos;
+        place != std::string::npos) {
+        const wire::Key key = codecOptionsOf(from.options).key;
+        datagram = std::string(*wire::withoutSeal(datagram, key)).erase(place, packs.size());
+        wire::seal(datagram, key);
+    }
     ++datagrams;
     fingerprint =
         drawCoin(fingerprint, CoinStream::Chaos, crc32(datagram), static_cast<std::uint64_t>(m_now.count()));

@@ -90,13 +90,14 @@ public:
     void administer(Host& host, const AdminOrder& order, Answered answered);
     void forceRecovery(Host& host);
 
-    void send(const Host& from, const std::string& datagram, const UdpAddress& to);
+    void send(const Host& from, std::string datagram, const UdpAddress& to);
 
     Dice dice;
     Weather weather;
     bool allowsTrims = true;
     bool hasOwnMachine = false;  // The nodes take their key-value store for a state machine of the user.
     bool foundsAsBefore = false; // 0.10.0, so that a cluster without a state machine is a store
+    bool hidesPacking = false;   // The nodes send each other the JSON pieces that a member of 0.9.0 gets.
     std::deque<Host> hosts;
     // Sees each datagram, and returns how much longer it takes.
     std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;

@@ -63,6 +63,18 @@ Tally tallyOf(const trace::TraceStore& run)
     return tally;
 }
 
+QString violationsAsIfNew(const trace::TraceStore& old)
+{
+    trace::Header header = old.header();
+    header.corrections = {};
+    trace::TraceStore asIfNew(header);
+    old.forEach(1, old.size(), [&asIfNew](const trace::Event& event) {
+        asIfNew.append(event.t, event.node, event.body);
+        return true;
+    });
+    return tallyOf(asIfNew).violations;
+}
+
 // S1 leads from the start.
 LabOptions ledByFirst(RuleSet rules, std::uint64_t seed = 1)
 {
@@ -120,6 +132,8 @@ std::unique_ptr<Lab> playChaos(std::uint64_t seed, std::uint64_t resendsFrom)
             command::RetryRequest{"you", serial, node}};
         const std::size_t choice = random() % commands.size();
         serial += lab->give(commands.at(choice)) && choice == 0 ? 1U : 0U;
+        for (std::size_t burst = seed % 3 == 0 ? random() % 4 : 0; burst > 0; --burst)
+            static_cast<void>(lab->give(commands.at(1 + (random() % 3))));
     }
     lab->runUntil(10s);
     return lab;
@@ -295,15 +309,26 @@ private Q_SLOTS:
         Lab old(options);
         old.runUntil(4s);
         QCOMPARE(tallyOf(*old.trace()).violations, "");
+        QCOMPARE(violationsAsIfNew(*old.trace()), "answer-withheld ");
+    }
 
-        trace::Header header = old.trace()->header();
-        header.corrections = {};
-        trace::TraceStore asIfNew(header);
-        old.trace()->forEach(1, old.trace()->size(), [&asIfNew](const trace::Event& event) {
-            asIfNew.append(event.t, event.node, event.body);
-            return true;
-        });
-        QCOMPARE(tallyOf(asIfNew).violations, "answer-withheld ");
+    void theMonitorFindsTheAppendsThatOvertakeAtOldNodes()
+    {
+        for (const bool isOld : {true, false}) {
+            LabOptions options = ledByFirst(RuleSet::Production);
+            options.corrections[OldBehavior::Unordered] = isOld ? Corrections::never : Corrections::always;
+            trace::fault::PacketRule drop;
+            drop.types = {"forward"};
+            drop.count = 1;
+            options.schedule.push_back(inflictAt(400, drop));
+            options.schedule.push_back(at(500, command::AppendCommand{second, "you", {"set x 1"}, {}, {}}));
+            options.schedule.push_back(at(501, command::AppendCommand{second, "you", {"set x 2"}, {}, {}}));
+            Lab lab(options);
+            lab.runUntil(2s);
+            QCOMPARE(tallyOf(*lab.trace()).accepted, 2);
+            QCOMPARE(tallyOf(*lab.trace()).violations, "");
+            QCOMPARE(violationsAsIfNew(*lab.trace()), isOld ? "append-overtaken " : "");
+        }
     }
 
     // The node hears no leader while the write waits, but its disk releases many old replies meanwhile.
