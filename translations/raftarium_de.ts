@@ -16850,6 +16850,10 @@ hat Index %1 und Term %2</translation>
         <source>a node that reaches a leader tells its client what became of a write</source>
         <translation>ein Knoten, der einen Leader erreicht, teilt seinem Client den Ausgang einer Schreibanfrage mit</translation>
     </message>
+    <message>
+        <source>the appends at one node take effect in the order in which they were sent</source>
+        <translation>die Schreibanfragen an einen Knoten werden in der Reihenfolge wirksam, in der sie gesendet wurden</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20563,6 +20567,14 @@ hat Index %1 und Term %2</translation>
         <source>%1</source>
         <comment>what you do, as the name of a row; add “you” if the verb needs it</comment>
         <translation>Sie %1</translation>
+    </message>
+    <message>
+        <source>%1 · is the request among entries %2 to %3?</source>
+        <translation>%1 · ist die Anfrage unter den Einträgen %2 bis %3?</translation>
+    </message>
+    <message>
+        <source>%1 · the request is not among those entries</source>
+        <translation>%1 · die Anfrage ist nicht unter diesen Einträgen</translation>
     </message>
 </context>
 <context>
@@ -26009,6 +26021,10 @@ ab %2</translation>
     <message>
         <source>the membership change at index %1 is not known to be committed (the commit index is %2)</source>
         <translation>von der Konfigurationsänderung bei Index %1 ist noch kein Commit bekannt (Commit-Index %2)</translation>
+    </message>
+    <message>
+        <source>a later append at the same node took effect first</source>
+        <translation>eine spätere Schreibanfrage an denselben Knoten wurde zuerst wirksam</translation>
     </message>
 </context>
 <context>

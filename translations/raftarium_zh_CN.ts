@@ -16812,6 +16812,10 @@ index %1 and term %2</source>
         <source>a node that reaches a leader tells its client what became of a write</source>
         <translation>能联系到领导者的节点会把写入的结果告诉客户端</translation>
     </message>
+    <message>
+        <source>the appends at one node take effect in the order in which they were sent</source>
+        <translation>同一节点上的追加请求按发送顺序生效</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20512,6 +20516,14 @@ index %1 and term %2</source>
         <source>%1</source>
         <comment>what you do, as the name of a row; add “you” if the verb needs it</comment>
         <translation>%1</translation>
+    </message>
+    <message>
+        <source>%1 · is the request among entries %2 to %3?</source>
+        <translation>%1 · 请求是否在条目 %2 至 %3 之中？</translation>
+    </message>
+    <message>
+        <source>%1 · the request is not among those entries</source>
+        <translation>%1 · 请求不在这些条目之中</translation>
     </message>
 </context>
 <context>
@@ -25938,6 +25950,10 @@ since %2</source>
     <message>
         <source>the membership change at index %1 is not known to be committed (the commit index is %2)</source>
         <translation>尚不确定索引 %1 处的成员变更已提交（提交索引为 %2）</translation>
+    </message>
+    <message>
+        <source>a later append at the same node took effect first</source>
+        <translation>同一节点上较晚的追加请求已先生效</translation>
     </message>
 </context>
 <context>

@@ -97,7 +97,7 @@ MUTANTS = [
     ("a leader steps back one entry at a time", C + "replication.cpp",
      "    return m_log.termAt(low) == reply.conflictTerm ? low.next() : reply.conflictIndex;", "    (void)low;\n    return reply.prevLogIndex;"),
     ("a window without an end", C + "replication.cpp",
-     "        if (progress.inflight.size() >= m_options.maxInflightMessages\n            || progress.inflightBytes >= m_options.maxInflightBytes)\n            return;\n", ""),
+     "if (progress.inflight.size() >= m_options.maxInflightMessages\n            || progress", "if (false && progress"),
     ("a pre-vote for the present term is given", C + "prevote.cpp",
      "    else if (request.term <= m_currentTerm)\n", "    else if (request.term < m_currentTerm)\n"),
     ("a pre-vote of another term counts", C + "prevote.cpp",
@@ -312,6 +312,8 @@ def judges(path):
     if path.startswith(N) and stem != "sessiontable":
         yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
         yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
+        if stem == "resending":
+            yield "resending_test", "test_cluster", class_in("raftcore/node/resending_test.cpp"), 60
         if stem in ("resending", "reminders", "turns"):  # Only the Lab needs a guard, and has no stream.
             yield "the monitor", "test_tools", class_in("raftcore/scenario/soak/answers_test.cpp") + ["theContractHoldsUnderChaos"], 300
         # Some bugs need a rare file together with a rare slip.

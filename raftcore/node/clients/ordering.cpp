@@ -45,17 +45,23 @@ void OwnRequests::noteDone(const OpenRequest& pending, Index index)
     // One that this node has never tried is a client's retry, which has taken effect elsewhere.
     if (!isOrderedAppend(pending) || pending.own().firstTerm.isZero())
         return;
-    m_newestDone = std::max(m_newestDone, pending.id);
-    m_doneAt = std::max(m_doneAt, index);
+    if (pending.id < m_newestDone)
+        return;
+    m_newestDone = pending.id;
+    // In a session, the index may be that of the client's earlier attempt.
+    const auto* appended = std::get_if<stage::Appended>(&pending.stage);
+    const Index ownCopy = appended != nullptr ? appended->last : pending.own().copy.last;
+    m_doneAt = pending.session.isZero() || index == ownCopy ? index : Index();
 }
 
 void OwnRequests::noteGivenUp(const OpenRequest& pending)
 {
-    noteDone(pending, appliedIndex());
+    noteDone(pending, Index());
     if (pending.isOrdered)
         m_gaveUpIn = std::max(m_gaveUpIn, pending.own().lastTry.term);
 }
 
+// It is 0 if this node does not know where the later one was committed.
 std::optional<Index> OwnRequests::passedAt(const OpenRequest& pending) const
 {
     return isOrderedAppend(pending) && m_newestDone > pending.id ? std::optional(m_doneAt) : std::nullopt;

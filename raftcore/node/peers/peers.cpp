@@ -116,8 +116,16 @@ void Peers::send(Time now, const NodeId& to, Message message)
     bool isStreamed = isForStream(message);
     if (auto* request = std::get_if<AppendEntries>(&message); request != nullptr && !isStreamed)
         fragments.limitHeartbeat(*request);
-    else if (request != nullptr && !m_node.keepAlive.hasDatagramFor(to))
-        keepAliveWith(to, peer->second, *request);
+    else if (request != nullptr
+             && !m_node.keepAlive.hasDatagramFor(to)) // A new leader may stall before its first heartbeat.
+        send(now, to,
+             AppendEntries{request->term,
+                           request->leaderId,
+                           request->prevLogIndex,
+                           request->prevLogTerm,
+                           {},
+                           Index(),
+                           request->round});
     const PacketId id{++m_packets, 0};
     if (m_node.recorder.isOn()) {
         m_node.recorder.record(trace::PacketSent{id, to, message});
@@ -143,15 +151,6 @@ void Peers::send(Time now, const NodeId& to, Message message)
     fragments.push(message, m_datagram, time);
     if (time - m_transmittedAt > maxGathering)
         transmit();
-}
-
-// A new leader may stall before its first heartbeat. The datagram is not recorded, so it takes no packet number.
-void Peers::keepAliveWith(const NodeId& to, const UdpAddress& address, const AppendEntries& request)
-{
-    const AppendEntries heartbeat{request.term, request.leaderId, request.prevLogIndex, request.prevLogTerm,
-                                  {},           Index(),          request.round};
-    if (m_codec.encodeAny(envelopeTo(to, 0), heartbeat, m_datagram))
-        m_node.keepAlive.sent(to, address, m_datagram);
 }
 
 void Peers::transmit()

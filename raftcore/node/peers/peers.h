@@ -155,7 +155,6 @@ private:
 
     std::uint64_t randomNumber();
     FragmentSender newSender(bool packs);
-    void keepAliveWith(const NodeId& to, const UdpAddress& address, const AppendEntries& request);
     Link& linkTo(const NodeId& peer, Time now);
     wire::Envelope envelopeTo(const NodeId& peer, std::uint64_t packet) const;
     bool sendLink(const NodeId& to, const wire::LinkMessage& message); // false if it does not fit a datagram

@@ -23,8 +23,8 @@ constexpr bool isQuery(const auto& entry)
 
 constexpr bool isSameAttempt(const auto& one, const auto& other)
 {
-    return one.client == other.client && one.serial == other.serial && one.session == other.session
-        && one.acknowledged == other.acknowledged;
+    return one.type == other.type && one.client == other.client && one.serial == other.serial
+        && one.session == other.session && one.acknowledged == other.acknowledged;
 }
 
 } // namespace raft::entrymark

@@ -62,13 +62,15 @@ bool Requests::refuseIfCertain(OpenRequest& pending)
     return true;
 }
 
-// The later append that has passed this one was committed after this one was asked, so it confirms the refusal.
+// The later append that has passed this one was committed after this one was asked. So a node that has applied it knows
+// enough to give a better reason.
 Requests::Next Requests::refusePassed(OpenRequest& pending)
 {
-    if (appliedIndex() < std::get<stage::Waiting>(pending.stage).passedAt || ownRequests().isInDoubt(pending))
+    const Index passedAt = *std::get<stage::Waiting>(pending.stage).passedAt;
+    if (appliedIndex() < passedAt || ownRequests().isInDoubt(pending))
         return Next::Wait;
-    pending.isConfirmed = true;
-    if (pending.asks<AppendRequest>() == nullptr || !refuseIfCertain(pending))
+    pending.isConfirmed = !passedAt.isZero();
+    if (!pending.isConfirmed || pending.asks<AppendRequest>() == nullptr || !refuseIfCertain(pending))
         refuse(pending, why::OutOfOrder{});
     return Next::Nothing;
 }

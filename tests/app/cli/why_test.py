@@ -118,7 +118,7 @@ class WhyTest(unittest.TestCase):
             self.assertIn(cause, self.call(f"lab --quiet --for 4s {arguments}").partition(STUCK)[2], arguments)
 
     def test_a_soak_that_fails_for_liveness_says_why(self):
-        output = self.call("soak --seeds 49-49 --for 20s --rule-off checkQuorum --no-shrink", 1)
+        output = self.call("soak --seeds 65-65 --for 20s --rule-off checkQuorum --no-shrink", 1)
         self.assertIn("violates liveness", output)
         self.assertIn(f"{STUCK} Why", output)
         output = self.call("soak --jobs 1 --nodes 3 --seeds 150 --for 10s --rule-off checkQuorum", 1)

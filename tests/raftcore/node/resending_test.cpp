@@ -217,7 +217,73 @@ private Q_SLOTS:
         desk.pass(3, 5);
         QVERIFY(!desk.host(2).snapshots.empty());
         QCOMPARE(desk.entriesWith(3, "set x 1"), 0);
+        QVERIFY(desk.accepted(2, 1) != nullptr);
+        QCOMPARE(desk.accepted(2, 1)->result, "ok");
+    }
+
+    void aBatchThatWasGivenUpNeitherHoldsUpNorFollowsALaterOne()
+    {
+        ResendDesk desk;
+        std::optional<Forward> late;
+        desk.drops = [&late](const NodeId&, const NodeId&, const Message& message) {
+            const auto* forward = std::get_if<Forward>(&message);
+            const bool isFirst = forward != nullptr && forward->entries.front().serial == 1;
+            late = isFirst ? *forward : late;
+            return isFirst;
+        };
+        desk.append(2, 1, {"set x 1"});
+        desk.pass(1, 18);
+        desk.append(2, 2, {"set x 2"});
+        desk.pass(1, 2);
+        QVERIFY(desk.host(2).answers.empty());
+        desk.at(2).replica->expireRequests(desk.now, desk.host(2));
         QVERIFY(unknownFor<why::TimedOut>(desk.rejected(2, 1)));
+        desk.pass(1, 2);
+        QVERIFY(desk.accepted(2, 2) != nullptr);
+        desk.at(1).replica->receive(desk.now, NodeId("S2"), Incarnation(1), late.value(), desk.host(1));
+        desk.pass(1, 2);
+        QCOMPARE(desk.entriesWith(1, "set x 1"), 0);
+    }
+
+    // The first leader has no room for the first batch, and its refusal is lost.
+    void aRefusedBatchIsNotResentBehindALaterOne()
+    {
+        ResendDesk desk(RuleSet::Figure2);
+        RaftTuning tuning;
+        tuning.maxUncommittedBytes = 500;
+        desk.at(1).replica->tune(desk.now, tuning, desk.host(1));
+        desk.drops = [](const NodeId& from, const NodeId&, const Message& message) {
+            return from == NodeId("S1") ? isForwardResult(message) : !isForward(message);
+        };
+        const std::string large = "set x " + std::string(1'000, '1');
+        desk.append(2, 1, {large});
+        desk.append(2, 2, {"set x 2"});
+        desk.settle();
+        desk.cutOff("S1");
+        desk.elect(3);
+        desk.append(3, 9, {"set y 3"});
+        desk.pass(3, 5);
+        QVERIFY(desk.accepted(2, 2) != nullptr);
+        QVERIFY(refusedFor<why::OutOfOrder>(desk.rejected(2, 1)));
+        QCOMPARE(desk.entriesWith(3, large), 0);
+    }
+
+    void closingASessionDoesNotAnswerItsBatchWithTheSameSerial()
+    {
+        ResendDesk desk;
+        desk.at(2).replica->submit(desk.now, {{"client", 1, RegisterRequest{}}}, desk.host(2));
+        desk.pass(1, 2);
+        const Index session = desk.accepted(2, 1)->lastIndex;
+        desk.drops = [](const NodeId&, const NodeId&, const Message& message) {
+            return isForwardResult(message);
+        };
+        desk.at(2).replica->submit(desk.now,
+                                   {{"client", 2, AppendRequest{{"set x 1"}, Index(99), {}, session, 0, 3}},
+                                    {"client", 3, CloseRequest{session}}},
+                                   desk.host(2));
+        desk.pass(1, 2);
+        QCOMPARE(desk.at(2).replica->appliedIndex(), session.next());
+        QVERIFY(desk.accepted(2, 2) == nullptr);
     }
 
     void aClientsRetryIsNotTakenForItsFirstAttempt()

@@ -235,7 +235,7 @@ private Q_SLOTS:
             "no outage, 20 hanging requests.*The requests at S1 get no reply");
         row(three + "--append 10/s --disk-slow all=100ms@1s",
             "the disk delay on S1, S2, .*S3 affect.*The disk of every node takes 100 ms per write");
-        row(three + "--rules basic --append 30/s --loss 40%,for=2s@1s",
+        row(three + "--seed 2 --rules basic --append 30/s --loss 40%,for=2s@1s",
             "How does the packet loss affect the cluster\\?\n40% packet loss on all links: no outage");
         row("--election 2s-3s --append 50/s --kill S2@1s --transfer S2@2s",
             R"(No commits for 3(\.\d+)? s after the leadership transfer: .* for the transfer to S2, which was given up)");

@@ -25,7 +25,7 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
         return m_answers.watch(host, append, m_order.watch(host, append, std::move(answered)));
     };
     world.applied = [this](const Host& host, Index index, const Entry& entry, std::uint64_t stateHash) {
-        m_order.see(entry.data, index);
+        m_order.see(host.cluster, entry.data, index);
         const std::pair applied(entry.term, entry.data);
         if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)
             noteLoss(host.id().toString() + " applied another entry at index "
@@ -147,7 +147,7 @@ void Clients::judge()
 {
     m_log->judge();
     for (const auto& [note, index] : m_log->notes())
-        m_order.see(note, index);
+        m_order.see(m_members.empty() ? 0 : m_members.front()->cluster, note, index);
     std::vector<check::Operation> history;
     history.reserve(m_history.size());
     for (const auto& [call, operation] : m_history)

@@ -12,13 +12,14 @@ public:
     explicit OrderJudge(std::function<void(const std::string&)> fail) : m_fail(std::move(fail)) { }
 
     World::Answered watch(const Host& host, const AppendRequest& append, World::Answered answered);
-    void see(const std::string& value, Index index);
+    void see(int cluster, const std::string& value, Index index); // A restored cluster has other indexes.
     void forget(); // The operator has given up the data so far.
 
 private:
     struct Sent {
         std::string channel;
         std::uint64_t place = 0;
+        int cluster = 0;
     };
 
     std::function<void(const std::string&)> m_fail;

@@ -121,16 +121,18 @@ private Q_SLOTS:
         QCOMPARE(logs.read(0, logs.append({"b"}, 1)), "b"); // It is this node's second request.
     }
 
-    // The entry that would break the condition is never committed.
+    // The entry that breaks the condition is overwritten, and is committed only when the node has sent it again.
     void aLeaderThatIsCutOffRefusesNothing()
     {
         ThreeLogs logs;
         const Index end = logs.append({"a"});
         logs.hosts[0].side = 1;
-        logs.at(logs.now() + 1s, [&] { logs.hosts[0].side = 0; });
-        logs.submit(logs.hosts[0], AppendRequest{{"lost"}, end, {}}, [](const Answer&) { });
-        QCOMPARE(logs.ask(0, {{"b"}, end, {}}), "ok");
-        QCOMPARE(logs.read(0), "a,b");
+        const Time healedAt = logs.now() + 1s;
+        logs.at(healedAt, [&] { logs.hosts[0].side = 0; });
+        logs.submit(logs.hosts[0], AppendRequest{{"again"}, end, {}}, [](const Answer&) { });
+        QCOMPARE(logs.ask(0, {{"b"}, end, {}}), "log-moved");
+        QVERIFY(logs.now() > healedAt);
+        QCOMPARE(logs.read(0), "a,again");
     }
 
     void aFollowerFetchesOnlyWhatItLacks()
@@ -147,9 +149,12 @@ private Q_SLOTS:
         logs.hosts[1].side = 1;
         logs.append({"set x 1", "a", "set x 2", "b", "set x 3"});
         logs.compact();
+        logs.run(FragmentSender::patience);
         logs.hosts[1].side = 0;
-        logs.hold = [](const Host&, const Host&, std::string_view datagram) {
-            return datagram.find("append_entries_res") != std::string::npos ? 500ms : 0ms;
+        logs.hold = [](const Host& from, const Host&, std::string_view datagram) {
+            return from.id() == NodeId("S2") && datagram.find("append_entries_res") != std::string::npos
+                ? 500ms
+                : 0ms;
         };
         QVERIFY(logs.read(1).endsWith("x,last,set x 1,a,set x 2,b,set x 3"));
         QVERIFY(logs.hosts[1].status().appliedIndex < logs.hosts[0].status().appliedIndex);

@@ -339,9 +339,8 @@ bool Operator::delayOrder()
         const auto has = [datagram](std::string_view part) {
             return datagram.find(part) != std::string_view::npos;
         };
-        return (isBlocked ? &to == &joiner && !has("\"disks\"") : has("\"forward\"") && has("transfer "))
-            ? delay
-            : 0ms;
+        return (isBlocked ? &to == &joiner && !has("\"disks\"") : has("forward") && has("transfer ")) ? delay
+                                                                                                      : 0ms;
     };
     if (isBlocked) {
         m_world.start(joiner);

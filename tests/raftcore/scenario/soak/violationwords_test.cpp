@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTest::newRow("durableVote") << 1
                                      << "a candidate's term and vote are on disk before it requests votes";
         QTest::newRow("electionRestriction") << 1 << "votes go only to up-to-date logs";
-        QTest::newRow("countVotersOnce") << 4 << majority;
+        QTest::newRow("countVotersOnce") << 9 << majority;
         QTest::newRow("strictMajority") << 1 << majority;
         QTest::newRow("ignoreStaleReplies") << 8 << majority;
         QTest::newRow("logMatchingCheck") << 1 << onDisk;
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QTest::newRow("ownDiskCounts") << 3 << "committed entries are durable on a majority";
         QTest::newRow("commitOwnTermOnly") << 1 << "a leader counts replicas only for current-term entries";
         QTest::newRow("jointConsensus") << 24 << "the majorities of consecutive configurations overlap";
-        QTest::newRow("confirmReads") << 4 << fresh;
+        QTest::newRow("confirmReads") << 12 << fresh;
         QTest::newRow("ownTermBeforeReads") << 1 << fresh;
         QTest::newRow("leaseWithinTimeout") << 12 << fresh;
         QTest::newRow("sessions") << 1 << "a request takes effect at most once";
