@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What a large log costs a cluster: adding a member, and reading while a program appends.
-// usage: bench_largelog [add] [writer] [subscribers] [range]
+// usage: bench_largelog [add] [loss] [writer] [subscribers] [range]
 #include "raftcore/node/client.h"
 #include "tests/raftcore/node/delayedlink.h"
 
@@ -100,10 +100,11 @@ void fill(Node& node, std::size_t entries, std::size_t bytes)
 }
 
 // The writer appends 6 MB/s, and trims the log to its first size once a second.
-double secondsToAdd(std::size_t megabytes, std::chrono::microseconds roundTrip, bool hasWriter)
+double secondsToAdd(std::size_t megabytes, std::chrono::microseconds roundTrip, bool hasWriter,
+                    unsigned lossPercent = 0)
 {
     Cluster cluster;
-    const raft::test::DelayedLink link(cluster.ports, roundTrip / 2);
+    const raft::test::DelayedLink link(cluster.ports, roundTrip / 2, lossPercent);
     raft::NodeOptions options = cluster.options(1);
     options.datagramSize = 1'200;
     options.log = [](const std::string&) { };
@@ -221,6 +222,9 @@ int main(int argc, char** argv)
     };
     if (isWanted("add"))
         measureAdding(30, false);
+    if (isWanted("loss"))
+        std::printf("Add a member to 30 MB: %.1f s with a round trip of 30 ms and 1%% loss\n",
+                    secondsToAdd(30, 30ms, false, 1));
     if (isWanted("writer"))
         measureAdding(150, true);
     if (isWanted("subscribers"))

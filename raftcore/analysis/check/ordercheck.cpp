@@ -27,8 +27,7 @@ void OrderCheck::observe(const trace::Event& event)
 
 void OrderCheck::on(NodeIndex place, const trace::Requested& request)
 {
-    if (request.op != trace::ClientOp::Append || m_corrections.isOldAt(OldBehavior::Unordered, m_world.n)
-        || m_corrections.isOldAt(OldBehavior::ForwardsOnce, m_world.n))
+    if (request.op != trace::ClientOp::Append)
         return;
     const Key key{m_world.client(request.client), request.serial};
     std::uint64_t& newest = m_newestSerials[key.first];
@@ -37,7 +36,9 @@ void OrderCheck::on(NodeIndex place, const trace::Requested& request)
         return;
     }
     newest = request.serial;
-    m_open.emplace(key, Append{place, m_world.n});
+    if (!m_corrections.isOldAt(OldBehavior::Unordered, m_world.n)
+        && !m_corrections.isOldAt(OldBehavior::ForwardsOnce, m_world.n))
+        m_open.emplace(key, Append{place, m_world.n});
 }
 
 void OrderCheck::on(const trace::Applied& applied)

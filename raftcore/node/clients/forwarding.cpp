@@ -105,10 +105,13 @@ void OwnRequests::repeatReads()
         const auto* forwarded = std::get_if<stage::Forwarded>(&pending.stage);
         if (forwarded == nullptr || !pending.isRepeatable() || pending.mayBeResent())
             continue;
-        if (now() - forwarded->sentAt >= repeatAfter())
-            send(pending, pending.own().lastTry.leader);
-        else
+        if (now() - forwarded->sentAt < repeatAfter()) {
             requests().arm(forwarded->sentAt + repeatAfter());
+            continue;
+        }
+        // Under OldBehavior::ForwardsOnce, it may be a session's batch, whose try in an earlier term is still on its way.
+        pending.mayBeDone = pending.mayBeDone || pending.own().lastTry.term != raft().currentTerm();
+        send(pending, pending.own().lastTry.leader);
     }
 }
 

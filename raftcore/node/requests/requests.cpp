@@ -25,6 +25,19 @@ bool isQuery(const OpenRequest& pending)
     return pending.asks<ReadRequest>() != nullptr || (pending.isThroughLog() && entrymark::isQuery(pending.entries.front()));
 }
 
+// The ordered requests that were never tried form a line, in which each waits while the one before it does. Thousands can
+// wait there, so only the first must be in the list that dispatch() walks.
+bool isInLine(const OpenRequest& pending)
+{
+    return pending.isOrdered && pending.is<stage::Waiting>() && pending.own().firstTerm.isZero();
+}
+
+std::optional<RequestId> nextInLine(const Requests::Map& all, RequestId after)
+{
+    const auto next = std::find_if(all.upper_bound(after), all.end(), [](const auto& each) { return isInLine(each.second); });
+    return next != all.end() ? std::optional(next->first) : std::nullopt;
+}
+
 std::size_t roughSizeOf(const std::vector<ForwardedEntry>& entries)
 {
     constexpr std::size_t besideData = 128;
@@ -92,12 +105,17 @@ void Requests::dispatch()
 {
     if (m_waiting.empty())
         return;
-    if (!isOld(OldBehavior::Unordered) && !std::ranges::is_sorted(m_waiting))
-        std::ranges::sort(m_waiting);
+    std::vector<RequestId> waiting = std::exchange(m_waiting, {});
+    if (!isOld(OldBehavior::Unordered)) {
+        std::ranges::sort(waiting);
+        waiting.erase(std::ranges::unique(waiting).begin(), waiting.end());
+    }
     ownRequests().beginDispatch();
     std::vector<RequestId> proposals;
     std::vector<Read> reads;
-    for (const RequestId id : std::exchange(m_waiting, {})) {
+    bool isLineBlocked = false;
+    for (std::size_t k = 0; k < waiting.size(); ++k) { // The list grows meanwhile.
+        const RequestId id = waiting[k];
         OpenRequest* pending = find(id);
         if (pending != nullptr && isConditional(*pending) && !proposals.empty()) {
             propose(std::exchange(proposals, {})); // The condition must see the batches before it.
@@ -105,7 +123,15 @@ void Requests::dispatch()
         }
         if (pending == nullptr || !pending->is<stage::Waiting>())
             continue;
-        switch (advance(*pending)) {
+        const bool wasInLine = isInLine(*pending);
+        if (wasInLine && isLineBlocked)
+            continue;
+        const Next next = advance(*pending);
+        isLineBlocked = isLineBlocked || (wasInLine && next == Next::Wait);
+        const auto behind = wasInLine && !isLineBlocked ? nextInLine(m_pending, id) : std::nullopt;
+        if (behind && !std::ranges::binary_search(waiting, *behind))
+            waiting.insert(std::ranges::lower_bound(waiting, *behind), *behind);
+        switch (next) {
         case Next::Wait:
             m_waiting.push_back(id);
             if (pending->isOwn())
@@ -230,6 +256,8 @@ void Requests::waitAgain(OpenRequest& pending, stage::Waiting waiting)
 
 OpenRequest Requests::take(OpenRequest& pending)
 {
+    if (const auto behind = isInLine(pending) ? nextInLine(m_pending, pending.id) : std::nullopt)
+        m_waiting.push_back(*behind);
     --m_counts[nodeOf(pending)];
     m_proposedBytes -= pending.proposedBytes;
     if (pending.isOwn())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QNetworkDatagram>
+#include <QRandomGenerator>
 #include <QUdpSocket>
 #include <QVariant>
 
@@ -13,25 +14,27 @@
 
 namespace raft::test {
 
-// Delays the datagrams between nodes on loopback. Each node binds its own port, and the others know it by a public one.
+// Delays and loses the datagrams between nodes on loopback. Each node binds its own port, and the others know it by a public one.
 class DelayedLink {
 public:
-    DelayedLink(const std::vector<quint16>& ownPorts, std::chrono::microseconds oneWay)
+    DelayedLink(const std::vector<quint16>& ownPorts, std::chrono::microseconds oneWay,
+                unsigned lossPercent = 0)
     {
         std::promise<void> bound;
         const std::future<void> isBound = bound.get_future();
-        m_thread = std::jthread([&, oneWay, bound = std::move(bound)](const std::stop_token& stop) mutable {
-            Sockets sockets;
-            for (const quint16 own : ownPorts) {
-                QUdpSocket& socket = sockets[own];
-                if (!socket.bind(QHostAddress::LocalHost, 0))
-                    qFatal("no port is free");
-                socket.setSocketOption(QUdpSocket::ReceiveBufferSizeSocketOption, 4 << 20);
-                m_publicPorts[own] = socket.localPort();
-            }
-            bound.set_value();
-            relay(sockets, oneWay, stop);
-        });
+        m_thread = std::jthread(
+            [&, oneWay, lossPercent, bound = std::move(bound)](const std::stop_token& stop) mutable {
+                Sockets sockets;
+                for (const quint16 own : ownPorts) {
+                    QUdpSocket& socket = sockets[own];
+                    if (!socket.bind(QHostAddress::LocalHost, 0))
+                        qFatal("no port is free");
+                    socket.setSocketOption(QUdpSocket::ReceiveBufferSizeSocketOption, 4 << 20);
+                    m_publicPorts[own] = socket.localPort();
+                }
+                bound.set_value();
+                relay(sockets, oneWay, lossPercent, stop);
+            });
         isBound.wait();
     }
 
@@ -46,14 +49,16 @@ private:
         quint16 from = 0, to = 0;
     };
 
-    static void relay(Sockets& sockets, std::chrono::microseconds oneWay, const std::stop_token& stop)
+    static void relay(Sockets& sockets, std::chrono::microseconds oneWay, unsigned lossPercent,
+                      const std::stop_token& stop)
     {
         std::deque<Waiting> queue;
         for (; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::microseconds(200))) {
             for (auto& [to, socket] : sockets) {
                 while (socket.hasPendingDatagrams()) {
                     const QNetworkDatagram datagram = socket.receiveDatagram();
-                    if (const auto from = static_cast<quint16>(datagram.senderPort()); sockets.contains(from))
+                    if (const auto from = static_cast<quint16>(datagram.senderPort());
+                        sockets.contains(from) && QRandomGenerator::global()->bounded(100U) >= lossPercent)
                         queue.push_back({Clock::now() + oneWay, datagram.data(), from, to});
                 }
             }

@@ -160,11 +160,27 @@ private Q_SLOTS:
             }
             const std::string which = "seed " + std::to_string(seed) + ": ";
             QVERIFY2(world.finish(), which.c_str());
+            if (const auto lost = world.outcomes.extract("out-of-order")) // The leader's refusal was lost.
+                world.outcomes["log-moved"] += lost.mapped();
             const QString wanted =
                 QString("%1 log-moved, %2 ok").arg(2'000 - expected.size()).arg(expected.size());
             QVERIFY2(world.summary() == wanted, (which + world.summary().toStdString()).c_str());
             QVERIFY2(world.logAt(2) == expected, which.c_str());
         }
+    }
+
+    void aSessionsAppendsWaitInLineWithoutHoldingUpReads()
+    {
+        FarApart world(1);
+        world.shape = [session = world.openSession(), serial = 0U](AppendRequest& request) mutable {
+            request.session = session;
+            request.sessionSerial = ++serial;
+        };
+        world.write(1, 10'000, 4'000);
+        QCOMPARE(codeIn(world.await(world.hosts[1], RangeRequest{Index(1), Index(UINT64_MAX), true})), "ok");
+        QVERIFY(world.answers < 4'000);
+        QVERIFY(world.finish());
+        QCOMPARE(world.summary(), "10000 ok");
     }
 
     void aDeposedLeaderSendsItsBatchesAgain()
