@@ -47,8 +47,9 @@ void OrderCheck::on(const trace::Applied& applied)
         return;
     m_applied = applied.index;
     const ChosenLog::Record* record = std::as_const(m_world.chosen).at(applied.index);
-    const auto open = record != nullptr && !applied.duplicate ? m_open.find({record->client, record->serial})
-                                                              : m_open.end();
+    if (record == nullptr || applied.duplicate)
+        return;
+    const auto open = m_open.find({record->client, record->serial});
     if (open == m_open.end())
         return;
     const Append append = m_open.extract(open).mapped();

@@ -74,7 +74,7 @@ OwnRequests::Later OwnRequests::laterThan(const OpenRequest& pending)
         return {};
     if (m_dispatch.later)
         return *m_dispatch.later;
-    Later& later = m_dispatch.later.emplace();
+    Later& later = m_dispatch.later.emplace(Later{});
     for (const RequestId id : m_ordered) {
         const OpenRequest& each = *requests().find(id);
         if (!isOrderedAppend(each))
