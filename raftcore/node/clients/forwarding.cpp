@@ -12,7 +12,7 @@ void OwnRequests::heardLeader(const NodeId& leader, std::uint64_t round)
     m_heardAt = now();
 }
 
-// A leader that is silent for an election timeout may be gone, and what it is asked then is answered by nobody. So the request
+// A leader that is silent for an election timeout may be gone, and would never answer. So the request
 // waits for the leader's next word, or for the next leader.
 bool OwnRequests::forwardToLeader(OpenRequest& pending)
 {

@@ -155,7 +155,7 @@ std::vector<ForwardedEntry> OwnRequests::entriesOf(const ClientRequest& request)
     return entries;
 }
 
-// Deliberately stale: what this node has applied, whoever leads and however long ago that was.
+// Deliberately stale: what this node has applied, however old that is. The leader is not asked.
 void OwnRequests::answerLocally(const ClientRequest& request) const
 {
     RequestAccepted accepted;

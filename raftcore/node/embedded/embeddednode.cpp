@@ -437,8 +437,8 @@ void EmbeddedNode::submit(std::vector<ClientRequest> requests)
     constexpr std::ptrdiff_t perStep = 64;
     for (auto first = requests.begin(); first != requests.end();) {
         const auto end = std::ranges::next(first, perStep, requests.end());
-        std::vector<ClientRequest> some(std::make_move_iterator(std::exchange(first, end)),
-                                        std::make_move_iterator(end));
+        std::vector<ClientRequest> some(std::make_move_iterator(first), std::make_move_iterator(end));
+        first = end;
         handle([&] {
             for (std::size_t k = 0; m_recorder.isOn() && k < some.size(); ++k) {
                 limitNumbers(some[k]);

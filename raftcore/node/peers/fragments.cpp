@@ -24,11 +24,6 @@ constexpr Duration maxReplyDelay = minFragmentTimeout / 2;
 constexpr std::size_t bytesPerReply = 1'500;
 constexpr Duration slowPieceInterval{1'000};
 
-bool isOfLog(const Message& message)
-{
-    return std::holds_alternative<AppendEntries>(message) || std::holds_alternative<InstallSnapshot>(message);
-}
-
 } // namespace
 
 bool isForStream(const Message& message)
@@ -92,7 +87,7 @@ void FragmentSender::push(const Message& message, std::string encoded, Time now)
     if (m_queuedBytes == 0)
         m_progressAt = now;
     m_queuedBytes += encoded.size();
-    Lane& lane = m_lanes[isOfLog(message) ? 0 : 1];
+    Lane& lane = m_lanes[isFromLeader(message) ? 0 : 1];
     const auto* request = std::get_if<AppendEntries>(&message);
     lane.messages.push_back({*m_held.insert(identityOf(message)),
                              request != nullptr ? request->prevLogTerm : Term(), std::move(encoded)});
@@ -142,12 +137,11 @@ FragmentSender::Piece* FragmentSender::unacknowledged(std::uint64_t number)
     return isSent && m_pieces[number - m_base].round != 0 ? &m_pieces[number - m_base] : nullptr;
 }
 
-std::size_t FragmentSender::release(Piece& piece)
+void FragmentSender::release(Piece& piece)
 {
     const std::size_t bytes = std::exchange(piece, {}).data.size();
     m_inFlight -= bytes;
     m_queuedBytes -= bytes;
-    return bytes;
 }
 
 void FragmentSender::acknowledge(const wire::FragmentReceived& reply, Time now)

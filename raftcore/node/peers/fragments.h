@@ -12,6 +12,11 @@
 
 namespace raft {
 
+inline bool isFromLeader(const Message& message)
+{
+    return std::holds_alternative<AppendEntries>(message) || std::holds_alternative<InstallSnapshot>(message);
+}
+
 // Whether a message goes through the FragmentSender even if it fits a datagram. Votes, heartbeats and the replies to a
 // leader do not, because they must never wait.
 bool isForStream(const Message& message);
@@ -59,7 +64,7 @@ private:
     // results in time.
     struct Lane {
         std::deque<Queued> messages;
-        std::size_t cut = 0; // So many of them are in pieces.
+        std::size_t cut = 0; // how many of them, from the front, are in pieces
         bool isWaiting() const { return cut < messages.size(); }
     };
     struct Piece {
@@ -73,7 +78,7 @@ private:
     bool isWaiting() const { return m_lanes[0].isWaiting() || m_lanes[1].isWaiting(); }
     Piece cutPiece();
     Piece* unacknowledged(std::uint64_t number);
-    std::size_t release(Piece& piece);
+    void release(Piece& piece);
     wire::Fragment stamp(std::uint64_t number, Time now);
     Time repeatAt(const Piece& piece) const;
     void measure(Duration roundTrip);

@@ -232,9 +232,4 @@ private:
     std::optional<wire::Mark> m_storedMark;
 };
 
-inline bool isFromLeader(const Message& message)
-{
-    return std::holds_alternative<AppendEntries>(message) || std::holds_alternative<InstallSnapshot>(message);
-}
-
 } // namespace raft

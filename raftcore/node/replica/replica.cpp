@@ -231,7 +231,7 @@ void Replica::apply(Index index, const Entry& entry)
     else if (entry.type == EntryType::Session)
         result.text = m_sessions.apply(index, entry);
     m_host->applied(index, entry.term, stateHash(), result.changes, standing != SessionTable::Standing::New);
-    // Nobody asks for the entry that closes a session, whose serial is none of that session's.
+    // No request waits for the entry that closes a session, and its serial does not belong to that session.
     const bool isOfBatch = entry.type == EntryType::Session ? entry.session.isZero() : entry.type == EntryType::Command && !isAdminEntry(entry);
     if (isOfBatch && standing == SessionTable::Standing::New)
         m_forwarded.recent().add(index, entry, result.text);

@@ -33,7 +33,7 @@ void Requests::applied(Index index, const Entry& entry, const std::string& resul
         settle(*pending, index, entry.term, result);
     if (m_inSession.empty() || entry.type != EntryType::Command || entry.session.isZero())
         return;
-    // Whoever has asked for this command, and in whichever try, the table knows what it was told.
+    // The session table has the result for every request that waits for this command, retries included.
     const auto [first, last] = m_inSession.equal_range({entry.session, entry.serial});
     std::vector<RequestId> ids;
     for (auto it = first; it != last; ++it)
@@ -94,7 +94,7 @@ void Requests::overwritten(OpenRequest& pending, const why::Overwritten& by)
 }
 
 // The entries of a snapshot are never applied here one by one. A request that waits for one of them is answered from the
-// session table, by an inquiry, or learns that nobody knows.
+// session table, by an inquiry, or with "outcome unknown".
 void Requests::snapshotRestored()
 {
     for (auto it = m_pending.begin(); it != m_pending.end();) {

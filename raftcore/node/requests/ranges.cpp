@@ -121,7 +121,6 @@ void Requests::answerRange(OpenRequest& pending)
 // The node that asked comes back for the rest.
 RequestAccepted Requests::pieceOfRange(const RangeRequest& range) const
 {
-    // As much as a leader has on its way to one follower.
     constexpr std::size_t bytesInFragments = 256U << 10U;
     const Log& log = raft().log();
     const std::size_t maxBytes =
