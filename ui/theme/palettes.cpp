@@ -61,18 +61,21 @@ constexpr Entry highContrastRoles[] = {
     {R::DownFill, 0xff1c2126},     {R::Shadow, 0xc0000000},      {R::Scrim, 0xa0000000},
 };
 
-// The cycle runs blue, pink, gold, violet, cyan, green, slate and brown. It leaves red and orange to violations and faults.
+// The cycle runs blue, magenta, teal, violet, green, navy, brown and pine, and a term keeps its hue in every theme.
+// It leaves red and orange to violations and faults. It has no yellow, because every solid color of the light theme
+// carries white text, and a yellow that dark is mustard.
 // A search over OKLab kept the terms apart from each other and from accent, fault, alarm and good, for normal,
-// deuteranopic and protanopic eyes; the tests hold those distances. Tints of these colors would be too close together,
-// so the fills were searched separately and also differ in lightness.
-constexpr QRgb darkTerms[] = {0xff3581f6, 0xffe054b0, 0xffe7b701, 0xffb38cff,
-                              0xff13f5ff, 0xffa5fa64, 0xffb9bed3, 0xffa77537};
-constexpr QRgb darkFills[] = {0xff06327a, 0xff5e104f, 0xff805d04, 0xff764aa3,
-                              0xff007270, 0xff205401, 0xff4e4f6d, 0xff502e07};
-constexpr QRgb lightTerms[] = {0xff2258e5, 0xffc50a8f, 0xffab8502, 0xff690095,
-                               0xff0696b9, 0xff0c7c01, 0xff011c64, 0xff612700};
-constexpr QRgb lightFills[] = {0xffaec1ff, 0xffffaacf, 0xffffe26c, 0xffc891e5,
-                               0xff8ee9ff, 0xff80e18b, 0xff94a6be, 0xffdca582};
+// deuteranopic and protanopic eyes; the tests hold those distances. The search favored terms 1 to 5, which most lessons
+// show. Tints of these colors would be too close together, so the fills were searched separately and also differ in
+// lightness.
+constexpr QRgb darkTerms[] = {0xff3b87fb, 0xffe05cb4, 0xff20c8d4, 0xffb492ff,
+                              0xff85d470, 0xffc1cefc, 0xffbb8450, 0xffadffdc};
+constexpr QRgb darkFills[] = {0xff1b3a84, 0xff6f1d59, 0xff005f6d, 0xff5a3d9c,
+                              0xff24652f, 0xff5d618c, 0xff573514, 0xff014936};
+constexpr QRgb lightTerms[] = {0xff1f58e5, 0xffd5198b, 0xff007990, 0xff5a21a6,
+                               0xff22812b, 0xff1a2551, 0xff6e3301, 0xff005043};
+constexpr QRgb lightFills[] = {0xffaabffb, 0xfff3afcd, 0xffa0e3ed, 0xffc697e6,
+                               0xffb0e09b, 0xff9ba4bc, 0xffd9af87, 0xff86c4ac};
 
 template <std::size_t RoleCount>
 ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()],

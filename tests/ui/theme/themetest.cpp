@@ -173,6 +173,19 @@ private Q_SLOTS:
         }
     }
 
+    // The web page relies on this: it has one text color for all solid terms of a theme.
+    void everySolidTermOfTheLightThemeCarriesWhiteText()
+    {
+        const Theme theme(ThemeKind::Light);
+        const QColor white(255, 255, 255);
+        for (int number = 1; number <= Theme::termCycle(); ++number) {
+            const auto term = static_cast<std::uint64_t>(number);
+            const double value = contrast(white, theme.termColor(term));
+            QVERIFY2(value >= 4.5, qPrintable(QStringLiteral("term %1: %2").arg(number).arg(value)));
+            QCOMPARE(theme.termText(term), white);
+        }
+    }
+
     void termsComeRoundAfterOneCycle()
     {
         const Theme theme;
