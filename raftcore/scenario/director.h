@@ -21,6 +21,7 @@ struct Moment {
     std::vector<cluster::Command> commands{};
     NodeId seeAs{};
     std::vector<std::vector<NodeId>> majorities{};
+    std::string view{}; // in force at this step; empty unless a step has named one
 };
 std::string filled(std::string text, const std::map<std::string, std::string>& names);
 
@@ -89,6 +90,7 @@ private:
     std::vector<Counter> m_counters;
     std::unordered_map<const Condition*, std::size_t> m_counterOf;
     std::optional<std::vector<std::string>> m_show;
+    std::string m_view;
     std::size_t m_step = 0;
     raft::Time m_stepBegan{};
     const Step* m_repeated = nullptr; // the previous step, if it has `every`

@@ -48,9 +48,11 @@ struct Question { // before the cluster goes on, the person predicts
 };
 
 // The panels that a lesson can ask for, and the parts of the picture that a step can show.
-inline constexpr std::array<std::string_view, 16> panelNames{"logs", "time", "spacetime", "events", "state", "clients", "members", "packets",
+inline constexpr std::array<std::string_view, 17> panelNames{"logs", "votes", "time", "spacetime", "events", "state", "clients", "members", "packets",
                                                              "faults", "rules", "tuning", "charts", "inspector", "why", "legend", "page"};
 inline constexpr std::array<std::string_view, 9> partNames{"nodes", "roles", "terms", "timers", "votes", "logs", "messages", "heartbeats", "values"};
+// What a step can show beside the picture. "auto" is the votes while an election is the focus, and else the logs.
+inline constexpr std::array<std::string_view, 3> viewNames{"auto", "logs", "votes"};
 
 struct Step {
     In in;
@@ -75,6 +77,7 @@ struct Step {
     NodeId seeAs{}; // This caption, and the way to it, show only what that node knows.
     std::vector<std::vector<NodeId>> majorities{}; // none or two, which the picture outlines during this caption
     std::vector<std::vector<std::string>> sheet{}; // lists that take the picture's place; each begins with its heading
+    std::string view{}; // of viewNames; it lasts until a later step names another
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

@@ -151,6 +151,7 @@ std::string written(const Step& step)
     json.text("why", step.why);
     if (step.show)
         json.raw("show", quotedList(*step.show));
+    json.text("view", step.view);
     if (!step.highlight.empty())
         json.raw("highlight", quotedNodes(step.highlight));
     json.text("seeAs", step.seeAs.view());

@@ -21,13 +21,16 @@ struct ArmedTimer {
     friend bool operator==(const ArmedTimer&, const ArmedTimer&) = default;
 };
 
-// A candidate's votes as they stand: drawn at the bearing of the voter.
+// A candidate's votes as they stand.
 enum class VoteStanding : std::uint8_t { Unknown, GrantedInFlight, Granted, RefusedInFlight, Refused };
 enum class Denial : std::uint8_t { Unknown, AlreadyVoted, LogBehind, OldTerm, LeaderAlive };
+Denial denialOf(const Why& why);
 struct VoteView {
     NodeId voter;
     VoteStanding standing = VoteStanding::Unknown;
     std::optional<Denial> denial{}; // It stays if the reply is lost, because the voter has decided all the same.
+    bool isGranted = false;         // So does this.
+    std::uint64_t receivedBy = 0;   // the event that first brought the grant to the candidate
     friend bool operator==(const VoteView&, const VoteView&) = default;
 };
 
@@ -324,6 +327,8 @@ public:
     std::map<std::string, std::uint64_t, std::less<>> sentByType; // MessageKind names
     Index highestCommit;  // the highest commitIndex that any node ever had
     Term highestTerm;
+    Term openElection; // the highest term that has had a candidate, until it or a later one has a leader; else 0
+    std::optional<Time> lastCampaignEnd; // when a node last stopped being a candidate or a pre-candidate
     // Empty in every state of a trace. Otherwise this is only what that node knows (analysis/narration/viewpoint.h).
     NodeId viewpoint;
 
@@ -372,6 +377,7 @@ private:
     };
 
     Corrections m_corrections;
+    Term m_highestWonTerm;
     TimedFault m_timedFault;
     Action m_action;
     std::vector<KnownContents> m_contents; // bounded to 32

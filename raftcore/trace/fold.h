@@ -94,6 +94,7 @@ private:
     void noteAction(const CommandGiven& event);
     std::uint64_t actionOf(const FaultBegan& event) const;
 
+    void openElection(Term term);
     void resetVotes(NodeState& me);
     static VoteView* voteAt(NodeState* candidate, const NodeId& voter, Term term, bool pre, bool granted);
     void voteSent(const NodeId& voter, const NodeId& candidate, const Message& message);

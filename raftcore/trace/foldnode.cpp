@@ -187,8 +187,15 @@ void Fold::on(NodeState& me, const RoleChanged& event)
     const Role before = me.role;
     me.role = event.to;
     me.roleSince = m_state.t;
+    if (before == Role::Candidate || before == Role::PreCandidate)
+        m_state.lastCampaignEnd = m_state.t;
+    if (event.to == Role::Candidate)
+        openElection(event.term);
     switch (event.to) {
     case Role::Leader:
+        m_state.m_highestWonTerm = std::max(m_state.m_highestWonTerm, event.term);
+        if (event.term >= m_state.openElection)
+            m_state.openElection = {};
         me.leader = me.id;
         if (me.votes.empty())
             resetVotes(me);
@@ -331,6 +338,12 @@ void Fold::on(NodeState& me, const AdminGiven& event)
 
 // ------------------------------------------------------------ votes
 
+void Fold::openElection(Term term)
+{
+    if (term > m_state.m_highestWonTerm)
+        m_state.openElection = std::max(m_state.openElection, term);
+}
+
 // One place for each other voter of the candidate's configuration, nothing known yet.
 void Fold::resetVotes(NodeState& me)
 {
@@ -365,7 +378,7 @@ VoteView* Fold::voteAt(NodeState* candidate, const NodeId& voter, Term term, boo
     return nullptr;
 }
 
-static Denial denialOf(const Why& why)
+Denial denialOf(const Why& why)
 {
     const auto is = [&why]<class... Reason>() { return (std::holds_alternative<Reason>(why) || ...); };
     const auto* logs = std::get_if<why::LogBehind>(&why);
@@ -385,6 +398,8 @@ void Fold::on(NodeState& me, const VoteDecided& event)
     if (event.candidate == me.id) {
         if (event.pre) // A pre-candidate begins each round without a change of role.
             resetVotes(me);
+        else
+            openElection(event.term);
         return;
     }
     // Decided; the answer leaves once the vote is durable.
@@ -392,6 +407,7 @@ void Fold::on(NodeState& me, const VoteDecided& event)
     if (!vote || vote->standing == VoteStanding::Granted)
         return;
     vote->denial = event.granted ? std::nullopt : std::optional(denialOf(event.why));
+    vote->isGranted |= event.granted;
     if (event.granted)
         vote->standing = VoteStanding::GrantedInFlight;
     else if (vote->standing == VoteStanding::Unknown)
@@ -402,8 +418,10 @@ void Fold::voteSent(const NodeId& voter, const NodeId& candidate, const Message&
 {
     if (const auto* yes = std::get_if<VoteAccepted>(&message)) {
         VoteView* vote = voteAt(known(candidate), voter, yes->term, yes->pre, true);
-        if (vote && vote->standing != VoteStanding::Granted)
+        if (vote && vote->standing != VoteStanding::Granted) {
             vote->standing = VoteStanding::GrantedInFlight;
+            vote->isGranted = true;
+        }
     } else if (const auto* no = std::get_if<VoteRejected>(&message)) {
         VoteView* vote = voteAt(known(candidate), voter, no->term, no->pre, false);
         if (vote && vote->standing == VoteStanding::Unknown)
@@ -415,8 +433,12 @@ void Fold::voteDelivered(const PacketState& packet)
 {
     NodeState* candidate = known(packet.to);
     if (const auto* yes = std::get_if<VoteAccepted>(packet.msg.get())) {
-        if (VoteView* vote = voteAt(candidate, packet.from, yes->term, yes->pre, true))
+        VoteView* vote = voteAt(candidate, packet.from, yes->term, yes->pre, true);
+        if (vote && vote->standing != VoteStanding::Granted) {
             vote->standing = VoteStanding::Granted;
+            vote->isGranted = true;
+            vote->receivedBy = m_event.n;
+        }
     } else if (const auto* no = std::get_if<VoteRejected>(packet.msg.get())) {
         VoteView* vote = voteAt(candidate, packet.from, no->term, no->pre, false);
         if (vote && vote->standing != VoteStanding::Granted

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/index/indexer.h"
 
 #include "raftcore/analysis/index/servicewatch.h"
+#include "raftcore/analysis/index/votewatch.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/quorumrule.h"
 #include "raftcore/trace/export/flights.h"
@@ -20,6 +21,7 @@ public:
     Pass(const Header& header, Annotator annotator)
         : m_annotator(std::move(annotator))
         , m_service(header, m_timeline, m_timeline.m_service, clusterForService())
+        , m_votes(header, m_index.m_votes)
     {
         m_index.m_header = std::make_shared<const Header>(header);
         m_timeline.m_actions = Actions(header.dataCenters);
@@ -159,6 +161,8 @@ private:
         if (const auto took = m_timeline.m_leadership.observe(event, candidacy ? votesNeeded() : 0))
             m_samples.elections.add(m_now, *took);
         m_milestone = m_timeline.apply(event, m_row);
+        if (keepsTables() && m_row != noRow)
+            m_votes.take(event, candidacy, m_timeline.m_facts[m_row].configuration, [this] { return votesNeeded(); });
         if (const auto* switched = std::get_if<RuleSwitched>(&event.body))
             setRule(switched->name, switched->on, m_row);
         if (EventClass{event.body.index()}
@@ -251,6 +255,8 @@ private:
         const Annotation note = list(event);
         const Route route = depart(event, sent.id, routeOf(event.node, sent.to, sent.msg), note.label);
         m_flights.sent(event.node, sent, m_now, route);
+        if (keepsTables())
+            m_votes.sent({event.node, sent.to, route.kind, route.term});
         for (PacketFates* fates : fatesOf(route))
             ++fates->sent;
         m_samples.traffic.add(m_now, trafficOf(route.kind));
@@ -287,6 +293,8 @@ private:
         m_samples.fates.add(m_now, loss ? fateOf(*loss) : Fate::Delivered);
         if (route.listed != unlisted && keepsTables())
             m_packets.end(route.listed, event);
+        if (keepsTables())
+            m_votes.ended({flight->from, flight->to, route.kind, route.term}, loss, event.n);
         if (!loss)
             m_nodes[route.to].lastArrived = route.listed;
     }
@@ -513,6 +521,7 @@ private:
     PacketTable& m_packets = m_index.m_packets;
     Annotator m_annotator;
     ServiceWatch m_service;
+    VoteWatch m_votes;
 
     std::set<Time> m_ruleStarts; // No event marks the time at which a packet rule begins to act.
     Time m_now{};                // these three describe the current event

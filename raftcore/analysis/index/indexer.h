@@ -18,7 +18,7 @@ using Annotator =
 // Builds a RunIndex in one pass. Only one thread may use it at a time; other threads get copies of index().
 class Indexer {
 public:
-    // Without an annotator, the tables of events and packets stay empty. They hold at most 2³² − 1 events.
+    // Without an annotator, the tables of events, packets and votes stay empty. They hold at most 2³² − 1 events.
     explicit Indexer(const trace::Header& header, Annotator annotator = {});
     ~Indexer();
     Indexer(Indexer&& other) noexcept;

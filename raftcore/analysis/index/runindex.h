@@ -5,6 +5,7 @@
 #include "raftcore/analysis/index/samples.h"
 #include "raftcore/analysis/index/statistics.h"
 #include "raftcore/analysis/index/timeline.h"
+#include "raftcore/analysis/index/votefacts.h"
 
 namespace raft::index {
 
@@ -23,6 +24,7 @@ public:
     const Timeline& timeline() const { return m_timeline; }
     const EventTable& events() const { return m_events; }
     const PacketTable& packets() const { return m_packets; }
+    const VoteFacts& votes() const { return m_votes; }
     const Samples& samples() const { return m_samples; }
     Statistics statistics(Time until = {}) const; // time goes on until then, if that is after the last event
 
@@ -33,6 +35,7 @@ private:
     Timeline m_timeline;
     EventTable m_events;
     PacketTable m_packets;
+    VoteFacts m_votes;
     Samples m_samples;
     Statistics m_counted;                     // only what does not follow from the members above
     std::map<std::size_t, Time> m_firstStops; // by row; waiting for the first start does not count as down

@@ -2,7 +2,6 @@
 // The words beside a node: its role, its vote and its note.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
-#include "raftcore/consensus/quorumrule.h"
 
 #include <algorithm>
 
@@ -11,7 +10,6 @@ namespace ui::scene {
 using raft::Role;
 using raft::trace::ClusterState;
 using raft::trace::NodeState;
-using raft::trace::VoteStanding;
 using raft::trace::VoteView;
 
 namespace {
@@ -23,24 +21,6 @@ struct NodeLabelTr {
 bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
 {
     return std::ranges::find(nodes, node) != nodes.end();
-}
-
-Text tallyOf(const NodeState& node, const raft::Configuration& own, const raft::RuleBook& rules)
-{
-    const auto hasGranted = [&node](const raft::NodeId& voter) {
-        const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
-        return voter == node.id || (vote != node.votes.end() && vote->standing == VoteStanding::Granted);
-    };
-    if (own.isJoint()) // No single number of votes is enough.
-        return NodeLabelTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
-            .arg(std::ranges::count_if(own.outgoing, hasGranted), own.outgoing.size(),
-                 std::ranges::count_if(own.voters, hasGranted), own.voters.size());
-    const bool countsItself = own.voters.empty() || own.isVoter(node.id); // A node that is leaving does not.
-    const int votes = (countsItself ? 1 : 0)
-        + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
-    const Text has = node.role == Role::Candidate ? NodeLabelTr::tr("%n votes", nullptr, votes)
-                                                  : NodeLabelTr::tr("%n pre-votes", nullptr, votes);
-    return withMajority(has, raft::neededToWin(rules)(own.voters.size()), own.voters.size());
 }
 
 // The words stand beside the voter, so they name the candidate wherever they are about it.
@@ -63,10 +43,9 @@ Text denialText(raft::trace::Denial denial, const Text& candidate)
     return denied;
 }
 
-// A node shows its vote while its candidate campaigns, and its answer to the newest of the candidates.
-TextList answersOf(const NodeState& node, const ClusterState& state)
+// A node gives its reason for denying the newest of the candidates. Its vote needs no words, because it is an arrow.
+Text denialOf(const NodeState& node, const ClusterState& state)
 {
-    Text granted;
     Text denial;
     const NodeState* denied = nullptr;
     for (const NodeState& candidate : state.nodes) {
@@ -77,15 +56,8 @@ TextList answersOf(const NodeState& node, const ClusterState& state)
             denied = &candidate;
             denial = denialText(*vote->denial, text::of(candidate.id));
         }
-        const bool isGranted =
-            vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;
-        if (candidate.role == Role::PreCandidate && isGranted && granted.isEmpty())
-            granted = NodeLabelTr::tr("would vote for %1").arg(text::of(candidate.id));
-        if (candidate.role == Role::Candidate && node.votedFor == candidate.id && !node.leader
-            && node.currentTerm == candidate.currentTerm && !isPlayedByMoves(state))
-            granted = NodeLabelTr::tr("voted for %1").arg(text::of(candidate.id));
     }
-    return {granted, denial};
+    return denial;
 }
 
 Text remarkOn(const NodeState& node, const raft::Configuration* members)
@@ -179,20 +151,11 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
     return label;
 }
 
-Text noteOf(const NodeState& node, const ClusterState& state, bool knowsVotes)
+Text noteOf(const NodeState& node, const ClusterState& state)
 {
     if (state.isHearsay(node.id))
         return {};
-    const raft::Configuration* members = state.members();
-    TextList lines;
-    if (knowsVotes && isCampaigning(node)) {
-        const raft::Configuration& own =
-            members != nullptr ? node.configurationOr(*members) : node.configuration;
-        lines = {tallyOf(node, own, state.rulesOf(node.id))};
-    } else if (knowsVotes && node.up) {
-        lines = answersOf(node, state);
-    }
-    lines.push_back(remarkOn(node, members));
+    TextList lines{node.up ? denialOf(node, state) : Text(), remarkOn(node, state.members())};
     std::erase(lines, Text());
     return Text::join(lines, "\n");
 }

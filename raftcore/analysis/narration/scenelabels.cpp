@@ -27,6 +27,9 @@ public:
     Scene finish() &&
     {
         addCards();
+        if (m_viewing.votes)
+            m_scene.seats = seatsOf(m_state);
+        m_scene.arrows = arrowsOf(m_state, m_focus, m_viewing.isAsking);
         if (m_focus.packet && m_focus.source == Focus::Source::User)
             m_scene.describesPacket = take();
         addTermNews();
@@ -121,25 +124,15 @@ private:
         }
     }
 
-    // The focus on a candidate includes its election: its rivals, and the nodes that have denied it their vote.
+    // The focus on a candidate includes the nodes that have denied it their vote. The arrow of a node that has voted for
+    // another is reason enough.
     [[nodiscard]] std::vector<raft::NodeId> nodesWithNotes() const
     {
         std::vector<raft::NodeId> nodes = m_focus.nodes;
-        const auto add = [&nodes](const raft::NodeId& id) {
-            if (std::ranges::count(nodes, id) == 0)
-                nodes.push_back(id);
-        };
-        for (const NodeState& candidate : m_state.nodes) {
-            if (!isCampaigning(candidate) || !m_focus.has(candidate.id) || m_viewing.isAsking)
-                continue;
-            for (const NodeState& rival : m_state.nodes) {
-                if (isCampaigning(rival) && rival.currentTerm == candidate.currentTerm)
-                    add(rival.id);
-            }
-            for (const raft::trace::VoteView& vote : candidate.votes) {
-                if (vote.denial)
-                    add(vote.voter);
-            }
+        for (const VoteArrow& arrow : m_scene.arrows) {
+            if (arrow.kind == VoteArrow::Kind::Denied && arrow.denial != raft::trace::Denial::AlreadyVoted
+                && m_focus.has(arrow.candidate) && !m_viewing.isAsking && std::ranges::count(nodes, arrow.voter) == 0)
+                nodes.push_back(arrow.voter);
         }
         return nodes;
     }
@@ -166,7 +159,7 @@ private:
         for (const raft::NodeId& id : nodesWithNotes()) {
             const NodeState* node = m_state.node(id);
             const bool mayHaveNote = node != nullptr && !m_scene.nodeNotes.contains(id);
-            const Text words = mayHaveNote ? noteOf(*node, m_state, m_viewing.votes) : Text();
+            const Text words = mayHaveNote ? noteOf(*node, m_state) : Text();
             const auto equal = std::ranges::find(notes, words, &decltype(notes)::value_type::first);
             if (equal != notes.end())
                 equal->second.push_back(id);

@@ -7,9 +7,10 @@
 #include "raftcore/analysis/narration/replication.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/narration/votemarks.h"
 
-// Decides which labels the picture and the logs have. Names, roles, terms and cells are always drawn. Every other text
-// is a label, and the two views share a small number of them.
+// Decides which labels the picture and the logs have. Names, roles, terms, seats and cells are always drawn. Every other
+// text is a label, and the two views share a small number of them.
 //
 // The cards come first: notices, the clients' requests, the sides of a partition and the delays between data centers.
 // They do not depend on the focus, so pointing at something moves nothing. The focus gets the labels that are left.
@@ -38,7 +39,7 @@ struct Viewing {
     const raft::trace::Header* header = nullptr; // of the run; the logs have no labels without it
     raft::Duration usualDelay{};                 // between data centers that have no delay of their own
     bool roles = true;                           // the trace knows who is a follower
-    bool votes = true;                           // the trace knows every vote, so a candidate has a tally
+    bool votes = true;                           // the trace knows every vote and its way, so a candidate has seats
     bool faults = true;    // the trace knows its faults, so a leader without a majority is marked
     bool progress = true;  // the trace knows what a leader knows of its followers
     bool client = false;   // the clients' card is wanted
@@ -87,6 +88,9 @@ struct Scene {
     std::vector<SideLabel> sides{};
     std::vector<DataCenterLabel> frames{};
     std::vector<PairLabel> pairs{};
+
+    std::vector<Seats> seats{};
+    std::vector<VoteArrow> arrows{};
 
     std::map<raft::NodeId, Text> nodeNotes{};     // may have several lines
     std::map<raft::PacketId, Text> packetNames{}; // or why the packet was lost

@@ -548,7 +548,7 @@ private:
             {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
              textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
-             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state, knows(Known::Votes))) : 0,
+             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state)) : 0,
              textOf(label.remark)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};

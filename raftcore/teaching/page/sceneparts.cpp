@@ -138,7 +138,7 @@ ui::scene::Viewing viewingOf(const ClusterState& state, const trace::Header& hea
         viewing.logs = {.notes = 2, .hasStrip = true};
     viewing.header = &header;
     viewing.usualDelay = header.delay;
-    viewing.votes = header.knows(trace::Known::Votes);
+    viewing.votes = ui::scene::knowsSeats(header);
     viewing.progress = header.knows(trace::Known::Progress);
     viewing.client = true;
     TextList faults; // The page has no other place for them.

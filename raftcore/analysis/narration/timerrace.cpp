@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/timerrace.h"
+
+#include <algorithm>
+
+namespace ui::scene {
+
+using raft::trace::ClusterState;
+using raft::trace::NodeState;
+
+namespace {
+
+struct RaceTr {
+    RAFT_TR_CONTEXT(ui::Votes)
+};
+
+bool isTimerHeld(const NodeState& node, const ClusterState& state)
+{
+    return std::ranges::any_of(state.faults, [&node](const raft::trace::ActiveFault& active) {
+        const auto* hold = std::get_if<raft::trace::fault::HoldTimer>(&active.fault);
+        return hold != nullptr && hold->node == node.id;
+    });
+}
+
+// Empty if the node's timer runs.
+Text obstacleToTimer(const NodeState& node, const ClusterState& state)
+{
+    if (state.isHearsay(node.id))
+        return "?";
+    if (!node.up)
+        return RaceTr::tr("down");
+    if (node.paused)
+        return RaceTr::tr("paused");
+    if (node.role == raft::Role::Leader)
+        return RaceTr::tr("leader: its heartbeats reset the other timers");
+    if (!node.electionTimer)
+        return RaceTr::tr("no timer");
+    return isTimerHeld(node, state) ? RaceTr::tr("timer held") : Text();
+}
+
+} // namespace
+
+TimerRace raceOf(const ClusterState& shown, const raft::trace::Header& header, raft::Time playhead)
+{
+    TimerRace race{.title = RaceTr::tr("Who times out next")};
+    if (!header.knows(raft::trace::Known::Timers))
+        race.notice = RaceTr::tr("This run does not record its timers.");
+    else if (shown.electionsByHand)
+        race.notice = RaceTr::tr("Elections are by hand, so no timer runs.");
+    if (!race.notice.isEmpty())
+        return race;
+
+    race.scale = shown.tuning.electionTimeoutMax;
+    for (const NodeState& node : shown.nodes) {
+        TimerBar& bar = race.bars.emplace_back(TimerBar{node.id, node.currentTerm});
+        bar.words = obstacleToTimer(node, shown);
+        if (!bar.words.isEmpty() || !node.electionTimer)
+            continue;
+        bar.timer = node.electionTimer;
+        bar.left = std::max(raft::Duration(), bar.timer->deadline - playhead);
+        bar.words = text::duration(std::chrono::ceil<std::chrono::milliseconds>(bar.left));
+        race.scale = std::max(
+            {race.scale, shown.tuningOf(node.id).electionTimeoutMax, bar.timer->deadline - bar.timer->setAt});
+    }
+    const auto deadlineOf = [](const TimerBar& bar) { return bar.timer ? bar.timer->deadline : raft::Time::max(); };
+    const auto first = std::ranges::min_element(race.bars, {}, deadlineOf);
+    // A node does not know how the others' timers stand.
+    for (TimerBar& bar : race.bars)
+        bar.isNext = bar.timer && shown.viewpoint.isEmpty() && deadlineOf(bar) == deadlineOf(*first);
+    return race;
+}
+
+} // namespace ui::scene
