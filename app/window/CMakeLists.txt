@@ -39,6 +39,7 @@ raftarium_library(app_window COLD
     layout/footer.cpp layout/footer.h
     layout/panels.cpp layout/panels.h
     layout/presenter.cpp layout/presenter.h
+    layout/sideview.cpp layout/sideview.h
     layout/showpanel.cpp layout/showpanel.h
     layout/viewpointcontroller.cpp layout/viewpointcontroller.h
     layout/workspaces.cpp layout/workspaces.h
@@ -122,7 +123,7 @@ raftarium_library(app_window COLD
     windowdocks.cpp
   LINK app_page app_support
     ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector
-    ui_logs ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
+    ui_logs ui_votes ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
     ui_timeline ui_tuning ui_why
     raftcore_course raftcore_export raftcore_import raftcore_index raftcore_jobs raftcore_narration raftcore_outside
     raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_odds raftcore_soak raftcore_cluster Qt6::Widgets)

@@ -133,6 +133,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_workspaces = std::make_unique<Workspaces>(m_context, m_lessons->presenter(),
                                                 Workspaces::Views{*m_topBar->parentWidget()->parentWidget(), m_lessons->bar(), *m_timeline, *m_branchStrip, *m_logs});
     connect(m_workspaces.get(), &Workspaces::shown, m_tour.get(), [this](Workspace workspace) { m_tour->setInLearn(workspace == Workspace::Learn); });
+    connect(m_lessons.get(), &LessonController::viewChanged, m_workspaces.get(), &Workspaces::followView);
     connect(m_lessons.get(), &LessonController::introductionClosed, m_runs.get(), &RunController::startUsual);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this] {
         ExerciseCommands* commands = m_lessons->exerciseCommands();

@@ -19,6 +19,7 @@ class BranchStrip;
 class ChartsView;
 class Legend;
 class LogsView;
+class VotesView;
 class TimelineView;
 class WhyLink;
 }
@@ -72,6 +73,7 @@ private:
     void makeCenter();
     void makePanels();
     void connectPanels();
+    QWidget* makeVotes();
     QWidget* makeTimeline();
     void showInstantMenu(QPoint global);
     void connectStatus();
@@ -107,6 +109,7 @@ private:
     ui::TimelineView* m_timeline = nullptr;
     ui::ChartsView* m_charts = nullptr;
     ui::LogsView* m_logs = nullptr;
+    ui::VotesView* m_votes = nullptr;
     ui::Legend* m_legend = nullptr;
     ui::BranchStrip* m_branchStrip = nullptr;
     ui::WhyLink* m_whyLink = nullptr;

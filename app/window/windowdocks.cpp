@@ -36,6 +36,7 @@
 #include "ui/timeline/timelineview.h"
 #include "ui/timeline/transportbar.h"
 #include "ui/tuning/tuningpanel.h"
+#include "ui/votes/votesview.h"
 #include "ui/why/whylink.h"
 #include "ui/why/whyview.h"
 
@@ -122,6 +123,7 @@ void MainWindow::makePanels()
         {"tuning", QT_TRANSLATE_NOOP("app::Panels", "Timers"), new ui::TuningPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {},
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
+        {"votes", QT_TRANSLATE_NOOP("app::Panels", "Votes"), makeVotes(), UpperRight, Scroll::Never, {Learn, Faults}},
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {}, Qt::CTRL | Qt::Key_L},
         {"task", QT_TRANSLATE_NOOP("app::Panels", "Task"), task},
         {"costs", QT_TRANSLATE_NOOP("app::Panels", "Costs"), new ui::CostsPanel(m_session, m_themes), LowerRight, Scroll::Never, {Faults}},
@@ -178,7 +180,7 @@ void MainWindow::connectPanels()
     };
     m_whyLink = new ui::WhyLink(m_session, picture);
     picture->setLink(m_whyLink);
-    picture->setLogsView(m_logs, [this] { return m_logs->room(); });
+    picture->setLogsView(m_logs, m_votes, [this] { return m_logs->room(); });
     m_logs->setScene([picture] { return picture->sceneNow(); });
     connect(picture, &ui::ClusterView::captionChanged, m_logs, &ui::LogsView::refresh);
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
@@ -208,6 +210,7 @@ void MainWindow::connectPanels()
     connect(costs, &ui::CostsPanel::whyOfFaultWanted, this, [askAbout](raft::trace::FaultId fault) { askAbout(ui::FaultRef{fault}); });
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
+    connect(m_votes, &ui::VotesView::whyWanted, this, askAbout);
     connect(inspector, &ui::InspectorView::whyWanted, this, askAbout);
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::whyWanted, this, askAbout);
     const auto openSource = [this](raft::trace::SourceLine line) { showSource(this, m_session.header(), line); };
@@ -229,10 +232,27 @@ void MainWindow::connectPanels()
         m_panels.show(QStringLiteral("inspector"));
     });
     connect(spaceTime->view(), &ui::SpaceTimeView::menuWanted, this, &MainWindow::showInstantMenu);
-    m_exporter->setViews({picture, spaceTime->view(), m_logs, m_charts});
+    m_exporter->setViews({picture, spaceTime->view(), m_logs, m_votes, m_charts});
     connect(spaceTime, &ui::SpaceTimePanel::pictureWanted, m_exporter, [this] { m_exporter->exportPicture(QStringLiteral("space-time")); });
     connect(m_exporter, &Exporter::said, this, m_context.say);
     connect(m_exporter, &Exporter::failed, this, [this](const QString& title, const QString& reason) { QMessageBox::warning(this, title, reason); });
+}
+
+// In a comparison, the other run's votes stand beside them, as its picture does.
+QWidget* MainWindow::makeVotes()
+{
+    auto* both = new QWidget;
+    auto* sides = new QHBoxLayout(both);
+    sides->setContentsMargins(0, 0, 0, 0);
+    Comparison* comparison = &m_branches->comparison();
+    m_votes = new ui::VotesView(m_session, m_themes, both);
+    auto* other = new ui::VotesView(comparison->otherSession(), m_themes, both);
+    other->followPlayheadOf(m_session);
+    other->hide();
+    sides->addWidget(m_votes, 1);
+    sides->addWidget(other, 1);
+    connect(comparison, &Comparison::changed, other, [other, comparison] { other->setVisible(comparison->isOn()); });
+    return both;
 }
 
 // The timeline with the branches on its scale, and in a comparison the other run's timeline beside it.

@@ -57,7 +57,7 @@ RULES = {
 }
 # The few views that use more.
 ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"},
-        "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs"},
+        "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs", "ui/votes"},
         "ui/position": {"ui/dialogs", "ui/logs"},
         "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
 GROUPS = core("analysis teaching outside") | {"app/window"}  # each of their subfolders counts as a folder

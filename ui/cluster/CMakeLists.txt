@@ -51,5 +51,7 @@ raftarium_library(ui_cluster
     traffic.cpp
     traffic.h
     trafficpainting.cpp
+    votepainting.cpp
+    voteshapes.cpp
     wordpainting.cpp
   LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_rules Qt6::Widgets)

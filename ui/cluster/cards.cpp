@@ -284,6 +284,8 @@ std::vector<QRectF> takenRooms(const Picture& picture)
                       picture.wordsOf(node),
                       picture.crownOf(node) | node.flag()});
     }
+    for (const SeatsShape& seats : picture.seats)
+        taken.push_back(seats.room);
     addRoomsOfCards(taken, picture);
     return taken;
 }

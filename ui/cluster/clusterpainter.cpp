@@ -33,6 +33,8 @@ std::vector<QRectF> clearingsOf(const Picture& picture)
         if (picture.labelled)
             clearings.push_back(picture.wordsOf(node).adjusted(-2, -2, 2, 6));
     }
+    for (const SeatsShape& seats : picture.seats)
+        clearings.push_back(seats.room.adjusted(-2, -2, 2, 2));
     return clearings;
 }
 
@@ -100,6 +102,10 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     }
     drawLosses(painter, picture);
     drawRequestLines(painter, picture);
+    for (const VoteShape& vote : picture.votes) {
+        if (isExposed(QPolygonF{{vote.way.start, vote.way.control, vote.way.end}}.boundingRect().adjusted(-12, -12, 12, 12)))
+            drawVote(painter, vote, picture.radius);
+    }
     drawTails(painter, picture);
     drawCards(painter, picture);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
@@ -118,6 +124,10 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     for (const NodeShape& node : picture.nodes) {
         if (picture.labelled)
             drawLogMarks(painter, node);
+    }
+    for (const SeatsShape& seats : picture.seats) {
+        if (isExposed(seats.room.adjusted(-2, -2, 2, 2)))
+            drawSeats(painter, seats, picture.typeScale);
     }
     drawTransfer(painter, picture);
     drawPackets(painter, picture, highlight);

@@ -62,6 +62,8 @@ public:
     void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
     void drawSide(QPainter& painter, const SideShape& side) const;
     void drawOutline(QPainter& painter, const NodeShape& node) const;
+    void drawVote(QPainter& painter, const VoteShape& vote, double nodeRadius) const;
+    void drawSeats(QPainter& painter, const SeatsShape& shape, double scale) const;
     static void drawEye(QPainter& painter, QPointF center, double scale, const QColor& color);
 
 private:
@@ -119,13 +121,10 @@ private:
     void drawLosses(QPainter& painter, const Picture& picture) const;
     void drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight);
     void drawGlow(QPainter& painter, const NodeShape& node);
-    void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the track and the body, drawn once per look
+    void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the body, drawn once per look
     void drawBody(QPainter& painter, const NodeShape& node) const;
-    void drawTrack(QPainter& painter, const NodeShape& node) const;
     void drawRingButton(QPainter& painter, const NodeShape& node) const;
     void drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps = nullptr) const;
-    void stampVotes(QPainter& painter, const NodeShape& node);
-    void drawVotes(QPainter& painter, const NodeShape& node) const;
     void drawCrowns(QPainter& painter, const Picture& picture);
     void drawCrownAt(QPainter& painter, QPointF base, double radius, const QColor& color, bool filled) const;
     void drawTransfer(QPainter& painter, const Picture& picture) const;

@@ -90,11 +90,14 @@ void ClusterView::setLink(QWidget* link)
     link->installEventFilter(this);
 }
 
-void ClusterView::setLogsView(QWidget* logs, std::function<scene::LogsRoom()> room)
+void ClusterView::setLogsView(QWidget* logs, QWidget* votes, std::function<scene::LogsRoom()> room)
 {
     m_logs = logs;
     m_logsRoom = std::move(room);
+    m_votes = votes;
     logs->installEventFilter(this);
+    if (votes)
+        votes->installEventFilter(this);
     update();
 }
 
@@ -365,7 +368,8 @@ picture::Look ClusterView::lookNow() const
     const bool areLogsInView = m_logs && m_logs->isVisible();
     if (areLogsInView)
         look.logs = m_logsRoom();
-    look.hasRows = source.m_show.logs || (m_caption ? m_caption->hasRows : std::nullopt).value_or(!areLogsInView);
+    const bool hasSideView = areLogsInView || (m_votes && m_votes->isVisible()); // The nodes stay in place when the two take turns.
+    look.hasRows = source.m_show.logs || (m_caption ? m_caption->hasRows : std::nullopt).value_or(!hasSideView);
     if (m_twin && m_twin->isVisible() && isVisible())
         shareLayout(look);
     return look;
@@ -402,7 +406,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.show = source.m_show;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.roles = m_session.header().knows(raft::trace::Known::Roles);
-    look.votes = m_session.header().knows(raft::trace::Known::Votes);
+    look.votes = scene::knowsSeats(m_session.header());
     look.progress = m_session.header().knows(raft::trace::Known::Progress);
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);

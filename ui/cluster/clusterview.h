@@ -51,8 +51,9 @@ public:
 
     // Gives this child of the view a place where it covers nothing.
     void setLink(QWidget* link);
-    // The view that shows the logs of the same run, and what it has room for. While it is hidden, the nodes have rows of entries.
-    void setLogsView(QWidget* logs, std::function<scene::LogsRoom()> room);
+    // The view that shows the logs of the same run, and what it has room for. While neither it nor the view of the
+    // votes, which may be null, is visible, the nodes have rows of entries.
+    void setLogsView(QWidget* logs, QWidget* votes, std::function<scene::LogsRoom()> room);
     scene::Scene sceneNow() const; // which that view draws too
 
     struct Caption { // of a lesson, while its own run is shown
@@ -194,7 +195,7 @@ private:
     double m_radiusBefore = 0;
     QPushButton* m_fit;
     QWidget* m_link = nullptr;
-    QPointer<QWidget> m_logs;
+    QPointer<QWidget> m_logs, m_votes;
     std::function<scene::LogsRoom()> m_logsRoom;
     std::optional<Caption> m_caption;
     const ClusterView* m_original = nullptr;

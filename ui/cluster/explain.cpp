@@ -6,6 +6,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/frames.h"
+#include "ui/cluster/voteshapes.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/standing.h"
 #include "ui/session/session.h"
@@ -67,19 +68,10 @@ QString ClusterView::explainMark(QPointF point) const
                     .arg(text::of(stretch.first), text::of(stretch.last));
             }
         }
-        for (const picture::VoteMark& vote : node.votes) {
-            if (QLineF(vote.center, point).length() > node.radius * 0.16)
-                continue;
-            const QString voter = text::of(vote.voter);
-            return (vote.standing == VoteStanding::Granted   ? tr("%1 said yes.")
-                    : vote.standing == VoteStanding::Refused ? tr("%1 said no.")
-                                                             : tr("No answer from %1 has arrived."))
-                .arg(voter);
-        }
         if (node.timerLeft && std::abs(QLineF(node.center, point).length() - node.radius * 1.06) < node.radius * 0.1)
             return scene::aboutTimer();
     }
-    return m_picture.ringButtonAt(point).isEmpty() ? QString() : QString(scene::aboutRingButton());
+    return m_picture.ringButtonAt(point).isEmpty() ? picture::aboutVoteAt(m_picture, point) : scene::aboutRingButton();
 }
 
 QString ClusterView::describeNode(const raft::NodeId& id) const
@@ -135,10 +127,21 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         lines << tr("It is paused. Packets wait in its inbox.");
     if (node->role == raft::Role::Follower && node->leader)
         lines << tr("It follows %1.").arg(text::of(*node->leader));
-    if (node->votedFor)
+    const auto isItsVote = [node](const picture::VoteShape& vote) { // Its arrow says more, below.
+        return vote.arrow.voter == node->id && vote.arrow.candidate == node->votedFor && vote.arrow.term == node->currentTerm && !vote.arrow.isPre;
+    };
+    if (node->votedFor && std::ranges::none_of(m_picture.votes, isItsVote))
         lines << tr("It voted for %1 in this term.").arg(text::of(*node->votedFor));
-    else if (header.knows(Known::Votes))
+    else if (!node->votedFor && header.knows(Known::Votes))
         lines << tr("It has not voted in this term.");
+    for (const picture::SeatsShape& shape : m_picture.seats) {
+        if (shape.seats.candidate == id)
+            lines << scene::about(shape.seats);
+    }
+    for (const picture::VoteShape& vote : m_picture.votes) {
+        if (vote.arrow.voter == id)
+            lines << scene::about(vote.arrow);
+    }
     if (header.knows(Known::Disks)) {
         lines << tr("Last index %1, durable up to %2, commit index %3.")
                      .arg(text::of(node->log.lastIndex()), text::of(node->durableIndex), text::of(node->commitIndex));

@@ -62,6 +62,26 @@ DrawSample nodeSample(raft::Role role, bool hasTimer, bool up = true)
     };
 }
 
+DrawSample voteSample(scene::VoteArrow::Kind kind)
+{
+    return [kind](QPainter& painter, const Theme& theme) {
+        picture::VoteShape vote{{.term = raft::Term(1), .kind = kind}, {}};
+        vote.way.end = {kind == scene::VoteArrow::Kind::Denied ? 6.0 : 13.0, 0};
+        vote.way.start = -vote.way.end;
+        ClusterPainter(theme).drawVote(painter, vote, 22);
+    };
+}
+
+void drawSeatsSample(QPainter& painter, const Theme& theme)
+{
+    const scene::SeatRow row{.needed = 2, .taken = {raft::NodeId()}};
+    ClusterPainter(theme).drawSeats(painter,
+                                    {.seats = {.term = raft::Term(1), .rows = {row}},
+                                     .rows = {{{}, {{0, 0, 13, 12}, {15, 0, 13, 12}}}},
+                                     .room = {-14, -6, 28, 12}},
+                                    0.7);
+}
+
 DrawSample messageSample(raft::MessageKind kind)
 {
     return [kind](QPainter& painter, const Theme& theme) {
@@ -146,6 +166,10 @@ enum class Legend::Mark : std::uint8_t {
     Candidate,
     Follower,
     Down,
+    Vote,
+    VoteUnderWay,
+    Denial,
+    Seats,
     Committed,
     Uncommitted,
     NotDurable,
@@ -241,6 +265,12 @@ void Legend::addPresentMarks()
 
     const picture::Picture& picture = m_picture.shownPicture();
     add(Mark::CutLink, std::ranges::any_of(picture.links, &picture::LinkShape::cut));
+    add(Mark::Seats, !picture.seats.empty());
+    for (const picture::VoteShape& vote : picture.votes) {
+        add(Mark::Vote, vote.arrow.kind == scene::VoteArrow::Kind::Received);
+        add(Mark::VoteUnderWay, vote.arrow.kind == scene::VoteArrow::Kind::Cast);
+        add(Mark::Denial, vote.arrow.kind == scene::VoteArrow::Kind::Denied);
+    }
     add(Mark::PartitionSide, !picture.sides.empty());
     for (const picture::NodeShape& node : picture.nodes) {
         add(Mark::NotShown, !std::ranges::all_of(node.stretches, &picture::Stretch::isSnapshot));
@@ -255,10 +285,15 @@ std::vector<std::vector<Legend::Symbol>> Legend::symbols() const
 {
     using raft::MessageKind;
     using raft::Role;
+    using enum scene::VoteArrow::Kind;
     return {{{Mark::Leader, nodeSample(Role::Leader, false), tr("Leader")},
              {Mark::Candidate, nodeSample(Role::Candidate, m_showsTimers), tr("Candidate")},
              {Mark::Follower, nodeSample(Role::Follower, m_showsTimers), tr("Follower")},
              {Mark::Down, nodeSample(Role::Follower, false, false), tr("Down")}},
+            {{Mark::Vote, voteSample(Received), tr("Vote, received")},
+             {Mark::VoteUnderWay, voteSample(Cast), tr("Vote, on its way")},
+             {Mark::Seats, drawSeatsSample, tr("Votes needed")},
+             {Mark::Denial, voteSample(Denied), tr("Denial")}},
             {{Mark::Committed, entrySample(true, true), tr("Known to be committed")},
              {Mark::Uncommitted, entrySample(true, false), tr("Not known to be committed")},
              {Mark::NotDurable, entrySample(false, false), tr("Not yet on disk")},
@@ -310,7 +345,6 @@ void Legend::fill()
     QLabel* note = label(
         m_showsTimers ? tr("Numbers and colors show the term. A node's outer ring is its election timer.")
                       : tr("Numbers and colors show the term."));
-    note->setText(note->text() + u' ' + tr("A mark inside a node is something that it knows."));
     setKind(note, "muted");
     note->setContentsMargins(0, 2, 0, 4);
     grid->addWidget(note, 0, 0, 1, 4);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// A node of the picture: its body, its timer, its votes and its crown.
+// A node of the picture: its body, its timer and its crown.
 #include "ui/cluster/clusterpainter.h"
 
 #include "raftcore/analysis/narration/narrator.h"
@@ -17,7 +17,6 @@
 namespace ui::picture {
 
 using raft::Role;
-using raft::trace::VoteStanding;
 
 namespace {
 
@@ -59,24 +58,40 @@ void drawCandidateFlag(QPainter& painter, const NodeShape& node, const Theme& th
     painter.drawPolygon(QPolygonF{{at(-0.3, -1.58), at(0.42, -1.58), at(0.24, -1.42), at(0.42, -1.26), at(-0.3, -1.26)}});
 }
 
+// A node has two rings, its edge and its timer. So what points it out is a patch of light, …
+void drawHalo(QPainter& painter, const NodeShape& node, const Theme& theme)
+{
+    constexpr double reach = 1.3; // in radii
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.color(ColorRole::Accent, theme.kind() == ThemeKind::HighContrast ? 0.4 : 0.16));
+    painter.drawEllipse(node.center, node.radius * reach, node.radius * reach);
+}
+
+// … and what selects it is four corners.
+void drawCorners(QPainter& painter, const NodeShape& node, const Theme& theme)
+{
+    const double reach = node.radius * (selectionRing - 0.06), arm = node.radius * 0.36;
+    painter.setPen(QPen(theme.color(ColorRole::Accent), 2.2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    for (const QPointF side : {QPointF(-1, -1), QPointF(1, -1), QPointF(1, 1), QPointF(-1, 1)}) {
+        const QPointF corner = node.center + side * reach;
+        painter.drawPolyline(QPolygonF{{corner - QPointF(side.x() * arm, 0), corner, corner - QPointF(0, side.y() * arm)}});
+    }
+}
+
 } // namespace
 
 void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight)
 {
     const Subject me = NodeRef{node.id};
-    const bool selected = highlight.selected == me;
-    const bool hovered = highlight.hovered == me;
-    if (selected || hovered) {
-        painter.setPen(QPen(m_theme.color(selected ? ColorRole::Accent : ColorRole::Focus), selected ? 2.4 : 1.4));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(node.center, node.radius * selectionRing, node.radius * selectionRing);
-    }
+    if (highlight.selected == me || highlight.hovered == me || node.isPointedOut)
+        drawHalo(painter, node, m_theme);
+    if (highlight.selected == me)
+        drawCorners(painter, node, m_theme);
     const QPointF reach = QPointF(1, 1) * (node.radius * 1.25 + 2);
     node.isOutline ? drawOutline(painter, node) : drawGlow(painter, node);
     if (!node.isOutline && isExposed({node.center - reach, node.center + reach})) {
         drawKeptBody(painter, node);
         drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
-        stampVotes(painter, node);
         drawReceived(painter, node);
     }
     if (picture.labelled) {
@@ -96,7 +111,6 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
 
 void ClusterPainter::drawSymbol(QPainter& painter, const NodeShape& node) const
 {
-    drawTrack(painter, node);
     drawBody(painter, node);
     drawTimer(painter, node);
     if (node.isCampaigning())
@@ -161,7 +175,6 @@ void ClusterPainter::drawGlow(QPainter& painter, const NodeShape& node)
 void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
 {
     if (m_shapesOnly) {
-        drawTrack(painter, node);
         drawBody(painter, node);
         drawRingButton(painter, node);
         return;
@@ -186,7 +199,6 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
         inner.setRenderHint(QPainter::Antialiasing);
         NodeShape shape = node;
         shape.center = node.center - corner;
-        drawTrack(inner, shape);
         drawBody(inner, shape);
         drawRingButton(inner, shape);
         inner.end();
@@ -195,7 +207,7 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
     painter.drawPixmap(corner, *kept);
 }
 
-// The roles differ without color: a follower is pale, a candidate is hollow and dashed, and a leader is solid.
+// The roles differ without color: a follower is pale, a candidate is hollow with a thick edge, and a leader is solid.
 void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
 {
     const double r = node.radius * 0.86;
@@ -204,10 +216,11 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     const double stroke = std::max(1.4, node.radius * 0.055);
     QPen rim(node.up ? term : m_theme.color(ColorRole::Down), stroke);
     const bool leads = node.up && node.role == Role::Leader;
-    if (node.isCampaigning()) {
+    if (node.up && node.role == Role::Candidate) {
+        rim.setWidthF(stroke * 1.9);
+    } else if (node.isCampaigning()) {
         rim.setCapStyle(Qt::FlatCap);
         rim.setDashPattern({2.6, 1.8});
-        rim.setWidthF(stroke * (node.role == Role::Candidate ? 1.5 : 0.9));
     } else if (node.up && (node.role == Role::Learner || !node.voter)) {
         rim.setStyle(Qt::DotLine);
     }
@@ -249,17 +262,7 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     }
 }
 
-// The slot of the election timer …
-void ClusterPainter::drawTrack(QPainter& painter, const NodeShape& node) const
-{
-    const double r = node.radius * 1.06;
-    painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(m_theme.color(ColorRole::Track), std::max(2.0, node.radius * 0.085)));
-    if (!node.hasRingButton || !node.showsRingButton)
-        painter.drawEllipse(node.center, r, r);
-}
-
-// … and the ring that drains in it, clockwise from the top: what is left until the node would start an election.
+// The ring drains clockwise from the top: what is left until the node would start an election.
 void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps) const
 {
     if (!node.timerLeft || *node.timerLeft <= 0)
@@ -297,50 +300,6 @@ void ClusterPainter::drawRingButton(QPainter& painter, const NodeShape& node) co
     painter.drawEllipse(top, sign, sign);
     painter.setBrush(m_theme.color(ColorRole::Canvas));
     painter.drawPolygon(QPolygonF{{top + QPointF(-0.35, -0.5) * sign, top + QPointF(0.55, 0) * sign, top + QPointF(-0.35, 0.5) * sign}});
-}
-
-void ClusterPainter::stampVotes(QPainter& painter, const NodeShape& node)
-{
-    if (node.votes.empty())
-        return;
-    QString key = QStringLiteral("votes ") + QString::number(node.term.value());
-    for (const VoteMark& vote : node.votes) {
-        const QPoint place = ((vote.center - node.center) * 8).toPoint(); // in eighths of a pixel
-        for (const int part : {static_cast<int>(vote.standing), place.x(), place.y()})
-            key += QChar(static_cast<char16_t>(part));
-    }
-    const QPointF reach = QPointF(1, 1) * (node.radius + 4);
-    stamp(painter, key, {node.center - reach, node.center + reach}, [&](QPainter& on) { drawVotes(on, node); });
-}
-
-void ClusterPainter::drawVotes(QPainter& painter, const NodeShape& node) const
-{
-    const QColor color = m_theme.termFillText(node.term.value());
-    const QColor term = m_theme.termColor(node.term.value());
-    const double r = voteRadius(node.radius);
-    const bool isCrowded = r * static_cast<double>(node.votes.size()) > 3 * node.radius;
-    for (const VoteMark& vote : node.votes) {
-        if (isCrowded && vote.standing == VoteStanding::Unknown) // The empty rings would merge into a blot.
-            continue;
-        const double thin = std::max(1.1, r * 0.28);
-        painter.setPen(QPen(color, thin));
-        painter.setBrush(Qt::NoBrush);
-        switch (vote.standing) {
-        case VoteStanding::Granted:
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(term);
-            painter.drawEllipse(vote.center, r * 1.15, r * 1.15);
-            break;
-        case VoteStanding::Refused:
-            painter.setPen(QPen(color, thin * 1.4, Qt::SolidLine, Qt::RoundCap));
-            painter.drawLine(vote.center + QPointF(-r, -r) * 0.8, vote.center + QPointF(r, r) * 0.8);
-            painter.drawLine(vote.center + QPointF(-r, r) * 0.8, vote.center + QPointF(r, -r) * 0.8);
-            break;
-        case VoteStanding::Unknown:
-        case VoteStanding::GrantedInFlight:
-        case VoteStanding::RefusedInFlight: painter.drawEllipse(vote.center, r, r); break;
-        }
-    }
 }
 
 // Above all that flies: a leader is found among fifty small nodes, too.

@@ -14,6 +14,7 @@
 #include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
+#include "ui/cluster/voteshapes.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/standing.h"
 
@@ -33,7 +34,6 @@ namespace {
 
 constexpr std::size_t mostInRows = 12;
 constexpr std::size_t mostMeshed = 9;    // beyond it only the leader's links are drawn: the rest would be grey soup
-constexpr double voteOrbit = 0.72;       // of a node's radius
 
 double lengthOf(QPointF v)
 {
@@ -65,49 +65,6 @@ NodeShape shapeOf(const ClusterState& state, const NodeState& node, const Config
         shape.timerRest = std::max(Duration::zero(), node.electionTimer->deadline - look.playhead);
     }
     return shape;
-}
-
-// From a node of a flat ring, several voters lie in almost one direction. Their marks move apart, in the same order.
-void spreadVotes(NodeShape& shape, QPointF middle)
-{
-    const double distance = shape.radius * voteOrbit;
-    const double leastAngle = 2.3 * voteRadius(shape.radius) / distance;
-    const double inward = std::atan2(middle.y() - shape.center.y(), middle.x() - shape.center.x());
-    std::vector<std::pair<double, VoteMark*>> marks;
-    for (VoteMark& vote : shape.votes) {
-        const QPointF way = vote.center - shape.center;
-        marks.emplace_back(std::remainder(std::atan2(way.y(), way.x()) - inward, 2 * std::numbers::pi), &vote);
-    }
-    std::ranges::stable_sort(marks, {}, &std::pair<double, VoteMark*>::first);
-    double pushed = 0;
-    for (std::size_t i = 1; i < marks.size(); ++i) {
-        const double missing = std::max(0.0, marks[i - 1].first + leastAngle - marks[i].first);
-        marks[i].first += missing;
-        pushed += missing;
-    }
-    if (pushed == 0)
-        return;
-    for (const auto& [angle, vote] : marks) {
-        const double centered = inward + angle - pushed / static_cast<double>(marks.size());
-        vote->center = shape.center + QPointF(std::cos(centered), std::sin(centered)) * distance;
-    }
-}
-
-void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
-{
-    if (!shape.isCampaigning())
-        return;
-    for (const VoteView& vote : node.votes) {
-        const NodeShape* voter = picture.node(vote.voter);
-        if (!voter || vote.voter == node.id)
-            continue;
-        const QPointF way = voter->center - shape.center;
-        const double length = std::max(1.0, lengthOf(way));
-        const bool hasArrived = vote.standing == VoteStanding::Granted || vote.standing == VoteStanding::Refused;
-        shape.votes.push_back({vote.voter, shape.center + way / length * (shape.radius * voteOrbit), hasArrived ? vote.standing : VoteStanding::Unknown});
-    }
-    if (picture.nodes.size() <= mostMeshed)
-        spreadVotes(shape, picture.middle);
 }
 
 // Between two data centers, their line stands for all links, except those that differ from the others.
@@ -177,6 +134,13 @@ double LinkShape::bearing(double s) const
 {
     const QPointF d = (control - start) * (1 - s) + (end - control) * s;
     return std::atan2(d.y(), d.x()) * 180.0 / std::numbers::pi;
+}
+
+double LinkShape::distanceTo(QPointF point) const
+{
+    const QPointF way = end - start;
+    const double share = QPointF::dotProduct(point - start, way) / std::max(1.0, QPointF::dotProduct(way, way));
+    return lengthOf(at(std::clamp(share, 0.0, 1.0)) - point);
 }
 
 LinkShape linkBetween(const NodeShape& from, const NodeShape& to)
@@ -280,9 +244,7 @@ Subject Picture::subjectAt(QPointF point) const
     Subject found;
     best = linkReach;
     const auto tryLane = [&](const LinkShape& lane) {
-        const QPointF way = lane.end - lane.start;
-        const double share = QPointF::dotProduct(point - lane.start, way) / std::max(1.0, QPointF::dotProduct(way, way));
-        if (const double d = lengthOf(lane.at(std::clamp(share, 0.0, 1.0)) - point); d < best) {
+        if (const double d = lane.distanceTo(point); d < best) {
             best = d;
             found = LinkRef{lane.from, lane.to};
         }
@@ -388,13 +350,11 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
     outlineSides(picture);
 }
 
-void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters& letters, const Look& look)
+void addLogs(Picture& picture, const ClusterState& state, const Letters& letters, const Look& look)
 {
     const Index violated = scene::violatedIndexOf(state);
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         NodeShape& shape = picture.nodes[i];
-        if (look.votes)
-            addVotes(shape, state.nodes[i], picture);
         if (letters.cells == 0 || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
             continue;
         addLog(shape, state.nodes[i], letters, violated);
@@ -465,7 +425,8 @@ Picture build(const ClusterState& state, const Look& look)
         putNodes(picture, placement, look);
     }
 
-    addLogsAndVotes(picture, state, placement, look);
+    addLogs(picture, state, placement, look);
+    addVotes(picture, scene);
     placeWhyLink(picture, look.whyLink);
     addNodeNotes(picture, scene);
     addLinks(picture, state, look);

@@ -24,15 +24,6 @@ namespace ui::picture {
 // The cluster picture as plain data: where everything stands at one instant. A pure function of the state, the
 // playhead and the size, so it is tested without a window, and a seek is always exact. Lengths in pixels.
 
-struct VoteMark { // inside a candidate's ring, at the bearing of the voter
-    raft::NodeId voter;
-    QPointF center;
-    raft::trace::VoteStanding standing = raft::trace::VoteStanding::Unknown;
-    friend bool operator==(const VoteMark&, const VoteMark&) = default;
-};
-
-inline double voteRadius(double nodeRadius) { return std::max(2.4, nodeRadius * 0.1); }
-
 struct Cell { // one entry of the small log under a node
     raft::Index index;
     raft::Term term;
@@ -86,7 +77,7 @@ struct NodeShape {
     bool hasRingButton = false;      // in place of the timer (scene::hasRingButton)
     bool showsRingButton = true;     // A lesson hides it until the node is pointed at.
     bool isRingHovered = false;
-    std::vector<VoteMark> votes;     // while a candidate
+    bool isPointedOut = false;       // by a lesson's caption
     std::vector<Cell> log;           // the last entries (scene::stripOf) …
     std::vector<Stretch> stretches;  // … and all others
     std::vector<Cell> landing;       // on their way from a message into the log
@@ -119,7 +110,27 @@ struct LinkShape { // one direction
     QPointF middle() const;
     QPointF at(double share) const;
     double bearing(double share) const; // degrees, clockwise from the right
+    double distanceTo(QPointF point) const;
     friend bool operator==(const LinkShape&, const LinkShape&) = default;
+};
+
+struct VoteShape {
+    scene::VoteArrow arrow;
+    LinkShape way; // as far as it is drawn
+    friend bool operator==(const VoteShape&, const VoteShape&) = default;
+};
+
+struct SeatsShape {
+    struct Row { // relative to the room
+        QRectF title;
+        std::vector<QRectF> boxes{}; // the seats, or one bar
+        friend bool operator==(const Row&, const Row&) = default;
+    };
+    scene::Seats seats;
+    bool isSmall = false; // a bar without words
+    std::vector<Row> rows{};
+    QRectF room{};
+    friend bool operator==(const SeatsShape&, const SeatsShape&) = default;
 };
 
 enum class Fate : std::uint8_t { InFlight, Held, InInbox, Delivered, Lost };
@@ -259,6 +270,8 @@ struct Picture {
     double radius = 0; // of a node
     std::vector<NodeShape> nodes;
     std::vector<LinkShape> links; // drawn when there are few nodes, or when something is wrong with them
+    std::vector<VoteShape> votes;
+    std::vector<SeatsShape> seats;
     std::vector<PacketShape> packets;
     std::vector<FlowShape> flows;
     std::vector<RibbonShape> ribbons;

@@ -365,6 +365,7 @@ raft::cluster::LabOptions NewClusterDialog::labOptions() const
     raft::cluster::LabOptions lab;
     static_cast<raft::RaftTuning&>(lab) = live;
     lab.nodes = live.nodes;
+    lab.firstElectionAfter = {};
     lab.delay = live.delay;
     lab.jitter = live.jitter;
     lab.diskLatency = live.diskLatency;

@@ -23,5 +23,5 @@ raftarium_library(ui_export COLD
     transcript.h
     transcriptdialog.cpp
     transcriptdialog.h
-  LINK raftcore_trace ui_cluster raftcore_narration ui_theme ui_dialogs Qt6::Widgets
+  LINK raftcore_trace ui_cluster ui_votes raftcore_narration ui_theme ui_dialogs Qt6::Widgets
   PRIVATE_LINK Qt6::Svg GIF::GIF)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/film.h"
 
+#include "ui/votes/votespainter.h"
 #include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/sides.h"
@@ -119,6 +120,7 @@ QImage FilmScene::at(const Shot& shot)
     const raft::trace::ClusterState& truth = shot.isHeld ? m_history.stateAfter(card->event) : m_history.stateAt(shot.at);
     m_look.playhead = shot.at;
     m_look.isSlow = shot.isHeld || m_options.rate <= scene::fastestSlowMotion;
+    const bool showsVotes = card && (card->view == "votes" || (card->view == "auto" && scene::isElectionInFocus(truth, shot.at, m_look.fade)));
     raft::NodeId viewpoint = script.seeAs;
     if (truth.n > script.stagedUntil) {
         card = nullptr;
@@ -150,7 +152,12 @@ QImage FilmScene::at(const Shot& shot)
         painter.save();
         painter.translate(m_look.size.width(), 0);
         painter.setClipRect(QRectF(QPointF(), room));
-        script.drawLogs(painter, room, state, picture::sceneOf(state, m_look), m_logsTheme);
+        if (showsVotes) {
+            m_votes.moveTo(indexUpTo(truth.n), state);
+            votes::drawWhole(painter, room, m_votes, state, scene::raceOf(state, *m_look.header, shot.at), m_logsTheme);
+        } else {
+            script.drawLogs(painter, room, state, picture::sceneOf(state, m_look), m_logsTheme);
+        }
         painter.fillRect(QRectF(0, 0, 1, room.height()), m_theme.color(ColorRole::Border));
         painter.restore();
     }
@@ -176,13 +183,19 @@ void FilmScene::readHeadline(std::uint64_t last)
     m_read = std::max(m_read, last);
 }
 
-void FilmScene::readOwnStep(std::uint64_t last)
+const raft::index::RunIndex& FilmScene::indexUpTo(std::uint64_t last)
 {
     const raft::trace::TraceStore& run = m_history.store();
     if (!m_indexer)
         m_indexer.emplace(run.header(), annotatorFor(run.header()));
     m_indexer->catchUp(run, last);
-    const raft::index::RunIndex& index = m_indexer->index();
+    return m_indexer->index();
+}
+
+void FilmScene::readOwnStep(std::uint64_t last)
+{
+    const raft::trace::TraceStore& run = m_history.store();
+    const raft::index::RunIndex& index = indexUpTo(last);
     const std::optional<StepSpan> step = NodeSteps(index, m_options.script.seeAs).newsAt(last);
     if (!step || std::exchange(m_read, step->last) == step->last)
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/votetable.h"
 #include "ui/export/framesink.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "raftcore/analysis/index/indexer.h"
@@ -50,13 +51,15 @@ public:
 
 private:
     picture::Picture pictureOf(const raft::trace::ClusterState& state, double seconds);
+    const raft::index::RunIndex& indexUpTo(std::uint64_t last);
     void readHeadline(std::uint64_t last);
     void readOwnStep(std::uint64_t last);  // instead, from a node's viewpoint
     void drawFoot(QPainter& painter, const QRectF& foot, const Shot& shot, std::uint64_t event) const;
     double layCard(const FilmCard& card, QPainter* painter, QPointF corner, bool isHeld) const; // returns its height
 
     raft::trace::History m_history;
-    std::optional<raft::index::Indexer> m_indexer; // for the steps of a node
+    std::optional<raft::index::Indexer> m_indexer; // for the steps of a node, and the votes
+    scene::VoteTable m_votes;
     picture::Look m_look;
     scene::NewsReader m_news;
     Theme m_theme, m_logsTheme;

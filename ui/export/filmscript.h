@@ -29,6 +29,7 @@ struct FilmCard {
     std::vector<raft::NodeId> focus{}; // while the film stands still
     std::optional<bool> hasRows{};     // if the lesson says which parts the picture has
     raft::NodeId seeAs{};              // while it stands still, and on the way to it
+    std::string view{};                // beside the picture, as in a lesson's step; empty for the logs
     // What the lesson changes in the picture, and draws over it, until the next card.
     std::function<void(picture::Picture&, bool isHeld)> edit{};
     std::function<void(QPainter&, const picture::Picture&, const raft::trace::ClusterState&, const Theme&,
@@ -44,7 +45,7 @@ struct FilmScript {
     // The lesson staged the events up to here. Their headlines would tell of its commands, so there are none.
     std::uint64_t stagedUntil = 0;
     raft::NodeId seeAs{}; // the user's choice, for the events after those
-    // The logs stand beside the picture if these are set.
+    // The logs, or the votes where a card asks for them, stand beside the picture if these are set.
     std::function<double(const Theme&)> logsWidth{};
     std::function<scene::LogsRoom(QSizeF, const Theme&)> logsRoom{};
     std::function<void(QPainter&, QSizeF, const raft::trace::ClusterState&, const scene::Scene&,

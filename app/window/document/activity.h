@@ -33,6 +33,15 @@ public:
     Q_DISABLE_COPY_MOVE(Activity)
 
     [[nodiscard]] virtual WantedLayout wantedLayout() const { return {}; }
+    // Beside the picture: "auto", "logs" or "votes". Of the panels that it wants, the first of those two is in front.
+    [[nodiscard]] virtual QString wantedView() const
+    {
+        const std::optional<QStringList> panels = wantedLayout().panels;
+        if (!panels)
+            return QStringLiteral("auto");
+        const auto first = std::ranges::find_if(*panels, [](const QString& id) { return id == u"logs" || id == u"votes"; });
+        return first != panels->end() ? *first : QStringLiteral("logs");
+    }
     virtual void end() { } // Its run is still there.
 
     virtual void followEdit() { } // It is called after each edit, before the next two.

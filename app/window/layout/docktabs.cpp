@@ -79,6 +79,7 @@ void DockTabs::settle()
         skipIfUnseen(*bar);
         bar->removeEventFilter(this);
         bar->installEventFilter(this);
+        connect(bar, &QTabBar::tabBarClicked, this, &DockTabs::noteChoice, Qt::UniqueConnection);
     }
     for (QDockWidget* dock : m_docks) {
         // Below the picture, height is scarce, so a title stands at the side.
@@ -114,6 +115,11 @@ QDockWidget* DockTabs::dockOf(const QTabBar& bar, int tab) const
     return nullptr;
 }
 
+void DockTabs::noteChoice(int tab)
+{
+    Q_EMIT chosen(dockOf(*qobject_cast<QTabBar*>(sender()), tab));
+}
+
 void DockTabs::showMenu(const QTabBar& bar, int tab, QPoint global)
 {
     QDockWidget* dock = dockOf(bar, tab);
@@ -133,6 +139,9 @@ bool DockTabs::eventFilter(QObject* watched, QEvent* event)
         skipIfUnseen(*bar);
     if (bar && event->type() == QEvent::Resize)
         settleSoon();
+    const bool isArrow = event->type() == QEvent::KeyPress && QList{int{Qt::Key_Left}, int{Qt::Key_Right}}.contains(static_cast<QKeyEvent*>(event)->key());
+    if (bar && (isArrow || event->type() == QEvent::Wheel)) // The bar has yet to change its tab.
+        QTimer::singleShot(0, bar, [this, bar] { Q_EMIT chosen(dockOf(*bar, bar->currentIndex())); });
     if (!bar || event->type() != QEvent::ContextMenu)
         return QObject::eventFilter(watched, event);
     const auto* asked = static_cast<QContextMenuEvent*>(event);

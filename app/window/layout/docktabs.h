@@ -30,11 +30,15 @@ public:
     int widthOfTabs(const QDockWidget& dock) const;
     static bool isBehind(const QDockWidget& dock) { return !dock.isHidden() && dock.widget()->isHidden(); }
 
+Q_SIGNALS:
+    void chosen(QDockWidget* dock); // by its tab, or by a command that shows it
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QDockWidget* dockOf(const QTabBar& bar, int tab) const;
+    void noteChoice(int tab);
     void showMenu(const QTabBar& bar, int tab, QPoint global);
 
     QMainWindow& m_window;

@@ -191,11 +191,12 @@ QDockWidget* Panels::dock(const QString& id) const
     return id.isEmpty() ? nullptr : m_window.findChild<QDockWidget*>(id, Qt::FindDirectChildrenOnly);
 }
 
-void Panels::show(const QString& id) const
+void Panels::show(const QString& id)
 {
     if (QDockWidget* found = dock(id)) {
         found->show();
         found->raise();
+        Q_EMIT m_tabs.chosen(found);
     }
 }
 

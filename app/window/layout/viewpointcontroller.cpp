@@ -78,8 +78,8 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
     ui::Session& session = context.session;
     for (const Panels::Panel& panel : context.panels.all()) {
         // These show the node alone, or only what the user sets. Any other panel is covered.
-        constexpr std::array<std::string_view, 7> open{"logs",   "legend", "task",  "time",
-                                                       "faults", "rules",  "tuning"};
+        constexpr std::array<std::string_view, 8> open{"logs", "votes",  "legend", "task",
+                                                       "time", "faults", "rules",  "tuning"};
         const bool staysOpen = std::ranges::count(open, panel.spec.id) > 0;
         if (QWidget* covered = staysOpen ? panel.spec.footer : panel.dock->widget())
             new ViewpointCover(session, *covered);

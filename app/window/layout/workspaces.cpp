@@ -63,6 +63,7 @@ Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter,
     , m_lesson(views.lesson)
     , m_timeline(views.timeline)
     , m_default(context, views.logs, views.branches)
+    , m_sideView(context)
 {
     declareWorkspaces();
     declareToggles();
@@ -98,7 +99,7 @@ void Workspaces::declareWorkspaces()
             .does([this, workspace] { showWorkspace(workspace); });
     };
     add(Workspace::Learn, Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Learn"),
-        QT_TRANSLATE_NOOP("app::actions", "Shows a large picture with the logs."));
+        QT_TRANSLATE_NOOP("app::actions", "Shows a large picture with the logs or the votes."));
     add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
         QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
     add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
@@ -190,6 +191,13 @@ void Workspaces::followActivity()
     m_inActivity.reset();
     m_needsTimeline = false;
     staysUsers ? updateTimeline() : arrange();
+    followView();
+    m_sideView.forgetChoice();
+}
+
+void Workspaces::followView()
+{
+    m_sideView.setWanted(m_context.document.activity().wantedView());
 }
 
 void Workspaces::followMode()
@@ -257,6 +265,7 @@ void Workspaces::reset()
     m_layouts[shownWorkspace()] = {};
     m_inActivity.reset();
     arrange();
+    m_sideView.forgetChoice();
 }
 
 void Workspaces::arrange()
@@ -264,6 +273,7 @@ void Workspaces::arrange()
     const bool isPresenting = m_mode == Mode::Presenting; // The Presenter places its own panels.
     const bool isInLearn = shownWorkspace() == Workspace::Learn;
     const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
+    m_sideView.setOn(false);
     m_context.picture
         .setFocus(); // A panel that is hidden with the focus in it would scroll to its next field.
     updateBars();
@@ -280,7 +290,11 @@ void Workspaces::arrange()
             else if (hidesTheRest && !m_inActivity && !isTimeline)
                 panel.dock->hide();
         }
-        // Of panels that share a place, the first ends up in front.
+        // Logs and Votes come together. Of panels that share a place, the first ends up in front.
+        if (m_mode == Mode::Usual && (wanted.contains(u"logs") || wanted.contains(u"votes"))) {
+            for (const char* id : {"logs", "votes"})
+                m_context.panels.dock(id)->show();
+        }
         for (auto id = wanted.rbegin(); m_mode == Mode::Usual && id != wanted.rend(); ++id)
             m_context.panels.show(*id);
         m_behindTask = nullptr;
@@ -294,6 +308,7 @@ void Workspaces::arrange()
     fit();
     m_fitSoon.start(); // Qt creates the tabs with the next layout.
     m_context.picture.setFocus();
+    m_sideView.setOn(isInLearn && m_mode == Mode::Usual);
     m_context.panels.tabs().settleSoon();
     m_context.actions.refresh();
 }
@@ -317,20 +332,22 @@ void Workspaces::apply(const Layout& layout)
         if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
             m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
     }
-    addCostsTo(layout);
+    addNewerPanel(layout, "costs", "events");
+    addNewerPanel(layout, "votes", "logs");
 }
 
-// A layout of release 0.8 or earlier does not name Costs, which then becomes a tab behind Events.
-void Workspaces::addCostsTo(const Layout& layout)
+// A layout of an earlier release does not name the panel, which then becomes a tab behind another one.
+void Workspaces::addNewerPanel(const Layout& layout, const char* id, const char* behind)
 {
-    QDockWidget* costs = m_context.panels.dock("costs");
-    QDockWidget* events = m_context.panels.dock("events");
-    const QByteArray name = QStringEncoder(QStringEncoder::Utf16BE).encode(costs->objectName());
-    if (layout.state.contains(name) || events->isFloating())
+    QDockWidget* dock = m_context.panels.dock(id);
+    QDockWidget* front = m_context.panels.dock(behind);
+    const QByteArray name = QStringEncoder(QStringEncoder::Utf16BE).encode(dock->objectName());
+    if (layout.state.contains(name) || front->isFloating())
         return;
-    const bool isShown = shownWorkspace() == Workspace::Faults && !events->isHidden();
-    m_window.tabifyDockWidget(events, costs);
-    costs->setVisible(isShown);
+    const auto panel = std::ranges::find(m_context.panels.all(), dock, &Panels::Panel::dock);
+    const bool isShown = std::ranges::count(panel->spec.shownIn, shownWorkspace()) > 0 && !front->isHidden();
+    m_window.tabifyDockWidget(front, dock);
+    dock->setVisible(isShown);
 }
 
 // The task is a tab beside the legend, wherever the user has docked that.

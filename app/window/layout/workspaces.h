@@ -3,6 +3,7 @@
 
 #include "app/window/document/activity.h"
 #include "app/window/layout/defaultlayout.h"
+#include "app/window/layout/sideview.h"
 
 #include <map>
 #include <optional>
@@ -43,6 +44,7 @@ public:
     void setAsking(bool isAsking);   // Ask me is on.
     void setLessonLeads(bool leads); // The window then has no toolbar and no play bar.
     void setToolbarWithheld(bool isWithheld);
+    void followView(); // that the activity wants beside the picture
 
 Q_SIGNALS:
     void shown(app::Workspace workspace);
@@ -68,7 +70,7 @@ private:
     void writeSettings();
     void arrange();
     void apply(const Layout& layout);
-    void addCostsTo(const Layout& layout);
+    void addNewerPanel(const Layout& layout, const char* id, const char* behind);
     void updateBars();
     void updateTimeline();
     void updateTask();
@@ -82,6 +84,7 @@ private:
     ui::scenarios::StoryPanel& m_lesson;
     ui::TimelineView& m_timeline;
     DefaultLayout m_default;
+    SideView m_sideView;
     QTimer m_fitSoon;
     Workspace m_workspace = Workspace::Learn; // the user's choice
     std::map<Workspace, Layout> m_layouts;

@@ -17,6 +17,7 @@
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/theme/thememanager.h"
+#include "ui/votes/votesview.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -114,6 +115,7 @@ std::vector<ui::exports::Motif> Exporter::motifs() const
     return {motif("cluster", [] { return tr("Cluster picture"); }, sizeOf(*m_views.cluster, {1000, 700}), m_views.cluster),
             motif("space-time", [] { return tr("Space-time diagram"); }, sizeOf(*m_views.spaceTime, {1200, 480}), m_views.spaceTime),
             motif("logs", [] { return tr("Logs"); }, sizeOf(*m_views.logs, logs), m_views.logs),
+            motif("votes", [] { return tr("Votes"); }, {760, std::min(1400.0, 1.2 * ui::votes::roomyHeight(m_session.state().nodes.size(), m_themes.theme()))}, m_views.votes),
             motif("charts", [] { return tr("Charts"); }, {1000, 800}, m_views.charts)};
 }
 

@@ -12,6 +12,7 @@ namespace ui {
 class ChartsView;
 class ClusterView;
 class LogsView;
+class VotesView;
 class Session;
 class SpaceTimeView;
 class ThemeManager;
@@ -33,6 +34,7 @@ public:
         ui::ClusterView* cluster = nullptr;
         ui::SpaceTimeView* spaceTime = nullptr;
         ui::LogsView* logs = nullptr;
+        ui::VotesView* votes = nullptr;
         ui::ChartsView* charts = nullptr;
     };
 

@@ -68,13 +68,12 @@ void RunController::chooseRuleSet(raft::RuleSet set)
 void RunController::start(const StartOptions& options, TourBar& tour)
 {
     if (options.rules || options.choosesSeed)
-        m_ruleSet = options.rules.value_or(
-            raft::RuleSet::Production); // a seed keeps giving the run that it always gave
+        m_ruleSet = options.rules.value_or(raft::RuleSet::Production); // as on the command line
     raft::cluster::LiveOptions live = options.cluster;
     raft::cluster::LabOptions lab = options.lab;
     live.rules = lab.rules = raft::rulesOf(m_ruleSet);
-    if (options.rules || !options.choosesSeed)
-        live.keptEntries = lab.keptEntries = 0; // A snapshot replaces all its entries, as in the paper.
+    live.keptEntries = lab.keptEntries = 0; // A snapshot replaces all its entries, as in the paper.
+    live.firstElectionAfter = lab.firstElectionAfter = {}; // The timers race in full view.
     if (live.dataCenters.isEmpty() && live.directory.isEmpty()) {
         const std::vector<raft::NodeId> nodes = raft::cluster::numberedNodes(live.nodes);
         const ui::NamedGroups groups = m_context.picture.knownPlaces().groupsOf(nodes);
@@ -85,8 +84,6 @@ void RunController::start(const StartOptions& options, TourBar& tour)
         startLab(lab, {live.rate, live.startPaused, {}});
         return;
     }
-    if (!options.choosesSeed)
-        live.firstElectionAfter = {}; // the timers run down in full view
     const bool waits = tour.isWanted() && options.mayWaitForUser;
     live.startPaused |= waits;
     if (options.rules) { // a saved cluster opens with its own rules
@@ -169,6 +166,7 @@ bool RunController::startLab(const raft::cluster::LabOptions& options,
                 return sound.error();
             m_ownLab = options;
             m_ownLab->schedule.clear();
+            m_ownLab->firstElectionAfter = {}; // A link may have given one node a head start.
             return Opening{.run = {std::make_unique<raft::cluster::Lab>(options, monitors()), {}, pace},
                            .isNewCluster = options.schedule.empty()};
         });

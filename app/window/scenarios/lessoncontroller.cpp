@@ -67,6 +67,11 @@ LessonController::LessonController(const WindowContext& context)
     connect(&context.comparison, &Comparison::changed, this, &LessonController::showBars);
     connect(&context.document, &Document::changed, this, &LessonController::arrange);
     connect(&context.document, &Document::replacing, &m_preparing, &BackgroundWork::giveUp);
+    connect(m_lesson, &LessonPlayer::viewChanged, this, [this] {
+        Q_EMIT viewChanged();
+        if (isPresenting())
+            arrangePresenter();
+    });
     connect(m_editor, &LessonEditor::previewWanted, this, [this] {
         if (const auto lesson = m_editor->lesson())
             play(*lesson, {}, Entry::Preview);
@@ -526,8 +531,12 @@ void LessonController::arrangePresenter()
     const QStringList usual{QStringLiteral("logs"), QStringLiteral("time")};
     std::vector<QDockWidget*> wanted;
     for (const QString& id : m_context.document.activity().wantedLayout().panels.value_or(usual)) {
-        if (id != u"logs" || !m_logs.isEmpty())
-            wanted.push_back(m_context.panels.dock(id));
+        // Logs and Votes share one place.
+        const bool isSideView = id == u"logs" || id == u"votes";
+        const bool showsVotes = isSideView && m_context.document.activity().wantedView() == u"votes";
+        QDockWidget* dock = m_context.panels.dock(showsVotes ? QStringLiteral("votes") : isSideView ? QStringLiteral("logs") : id);
+        if ((!isSideView || showsVotes || !m_logs.isEmpty()) && std::ranges::count(wanted, dock) == 0)
+            wanted.push_back(dock);
     }
     m_presenter->setPanels(wanted);
     m_context.panels.tabs().settleSoon();

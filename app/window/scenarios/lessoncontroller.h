@@ -75,6 +75,7 @@ public:
     ui::scenarios::StoryPanel& bar() const; // of a lesson
 
 Q_SIGNALS:
+    void viewChanged();        // that the lesson wants beside the picture
     void changed();            // isOn() or isPresenting()
     void toolbarChanged();     // anything about questions, exerciseCommands(), lessonLeads() or isGuided()
     void introductionClosed(); // Another cluster should replace it, because its own is of no further use.

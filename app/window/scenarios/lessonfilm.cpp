@@ -58,6 +58,7 @@ void addCaptions(Footage& footage, const raft::scenario::ScenarioPlayer& player,
         spotlight = i < moments.size() ? Spotlight::of(moments[i]) : Spotlight{spotlight.parts};
         ui::exports::FilmCard card{caption.n, caption.at, caption.text, caption.why};
         card.seeAs = i < moments.size() ? moments[i].seeAs : raft::NodeId();
+        card.view = i < moments.size() ? moments[i].view : cards.back().view;
         const auto add = [&](const QString& question, bool isAsking) {
             card.question = question;
             spotlight.isAsking = isAsking;
@@ -79,12 +80,23 @@ void addCaptions(Footage& footage, const raft::scenario::ScenarioPlayer& player,
 void addLogs(Footage& footage, const raft::scenario::Scenario& lesson,
              const std::vector<raft::scenario::Moment>& moments)
 {
-    if (lesson.panels && std::ranges::count(*lesson.panels, "logs") == 0)
+    const std::vector<std::string> panels = lesson.panels.value_or(std::vector<std::string>{"logs"});
+    const auto first = std::ranges::find_if(panels, [](const auto& id) { return id == "logs" || id == "votes"; });
+    if (first == panels.end())
         return;
+    bool hasVotes = false;
+    for (ui::exports::FilmCard& card : footage.script.cards) {
+        if (card.view.empty())
+            card.view = *first;
+        hasVotes = hasVotes || card.view != "logs";
+    }
     const LogExtent extent = LogExtent::of(footage.run, moments);
-    if (extent.isEmpty())
+    if (extent.isEmpty() && !hasVotes)
         return;
-    footage.script.logsWidth = [extent](const ui::Theme& theme) { return extent.room(theme).width(); };
+    footage.script.logsWidth = [extent, hasVotes](const ui::Theme& theme) {
+        constexpr double widthOfVotes = 360; // three columns, at scale 1
+        return std::max(extent.room(theme).width(), hasVotes ? theme.scaled(widthOfVotes) : 0);
+    };
     footage.script.logsRoom = std::bind_front(&LogExtent::roomForLabels, extent);
     footage.script.drawLogs = std::bind_front(&LogExtent::draw, extent);
 }

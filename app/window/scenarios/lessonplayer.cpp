@@ -16,6 +16,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QFile>
 #include <QMainWindow>
 
 #include <algorithm>
@@ -139,7 +140,10 @@ raft::Result<BackgroundWork::Finish> LessonPlayer::prepareToResume(const QJsonOb
     auto lesson = raft::scenario::fromJson(state[u"scenario"].toString().toStdString());
     if (const auto fits = lesson ? checkRunsFromSeed(run) : lesson.error(); !fits)
         return fits.error();
-    if (const auto file = fileReferredToBy(state[u"file"])) // The translations lie beside it.
+    // The translations lie beside its file. A built-in lesson keeps them even if a later release has changed it.
+    if (const QString path = state[u"file"][u"path"].toString(); path.startsWith(u':') && QFile::exists(path))
+        lesson->path = path.toStdString();
+    else if (const auto file = fileReferredToBy(state[u"file"]))
         lesson->path = file->path;
     if (lesson->isPractice
         && state[u"formerQuestions"].toBool(true)) // Release 0.6.0 did not write this member.
@@ -189,6 +193,13 @@ void LessonPlayer::showSpotlight()
                           ? m_teller.story().captions[caption].sheet
                           : ui::scenarios::Sheet::Lists());
     showViewpoint();
+    if (const QString view = wantedView(); std::exchange(m_view, view) != view)
+        Q_EMIT viewChanged();
+}
+
+QString LessonPlayer::wantedView() const
+{
+    return moment() != nullptr && !moment()->view.empty() ? QString::fromStdString(moment()->view) : Activity::wantedView();
 }
 
 // The way to a caption already has its viewpoint. The student may choose another, until the caption comes.

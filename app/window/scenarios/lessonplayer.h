@@ -24,6 +24,7 @@ public:
     ~LessonPlayer() override;
 
     [[nodiscard]] WantedLayout wantedLayout() const override;
+    [[nodiscard]] QString wantedView() const override;
     [[nodiscard]] QJsonObject state() const override;
     raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& state, const ResumedRun& run,
                                                          const BackgroundWork::Progress& progress) override;
@@ -49,6 +50,7 @@ public:
 
 Q_SIGNALS:
     void leadChanged();
+    void viewChanged();
     void reached(int caption);
     void completed();
     void answered(bool isRight); // the first try at a question; Show answer is a wrong one
@@ -72,6 +74,7 @@ private:
     ui::scenarios::Sheet* m_sheet;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
+    QString m_view; // at the last viewChanged()
     std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come
     Lead m_lead = Lead::Lesson;
 };

@@ -98,11 +98,10 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
     }
     ui::picture::Picture picture = ui::picture::build(state, look);
     const double radius = picture.size.height() * (n > 5 ? 0.09 : 0.115);
-    for (ui::picture::NodeShape& node : picture.nodes) {
-        for (ui::picture::VoteMark& vote : node.votes)
-            vote.center = node.center + (vote.center - node.center) * (radius / node.radius);
+    for (ui::picture::NodeShape& node : picture.nodes)
         node.radius = radius; // links end beneath it
-    }
+    picture.seats.clear();
+    picture.votes.clear();
     picture.radius = radius;
     for (ui::picture::SideShape& side : picture.sides)
         side.label.clear(); // A card has no room for it.

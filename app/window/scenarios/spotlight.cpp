@@ -35,11 +35,21 @@ void keepParts(Picture& picture, const QStringList& parts)
     }
     if (hides("messages"))
         picture.focusLink.reset();
+    if (hides("votes")) {
+        picture.votes.clear();
+        picture.seats.clear();
+    }
+    if (hides("terms")) { // The color would show it too.
+        for (ui::picture::VoteShape& vote : picture.votes)
+            vote.arrow.term = raft::Term(1);
+        for (ui::picture::SeatsShape& shape : picture.seats)
+            shape.seats.term = raft::Term(1);
+    }
     for (NodeShape& node : picture.nodes) {
         node.showsTerm = !hides("terms");
         node.timerRest.reset();
         if (hides("terms"))
-            node.term = raft::Term(1); // The color would show it too.
+            node.term = raft::Term(1);
         if (hides("roles")) {
             node.role = raft::Role::Follower;
             node.isTakenForLeader = false;
@@ -50,7 +60,6 @@ void keepParts(Picture& picture, const QStringList& parts)
         if (hides("timers"))
             node.timerLeft.reset();
         if (hides("votes")) {
-            node.votes.clear();
             node.note.clear();
             node.noteRoom = {};
         }
@@ -112,13 +121,11 @@ void drawFirstValue(QPainter& painter, const NodeShape& node, const raft::trace:
             QPen(theme.color(ui::ColorRole::Border)), theme);
 }
 
-void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, const ui::Theme& theme)
+void drawVeil(QPainter& painter, const NodeShape& node, const ui::Theme& theme)
 {
-    painter.setPen(isHighlighted ? QPen(theme.color(ui::ColorRole::Accent, 0.4), node.radius * 0.16)
-                                 : QPen(Qt::NoPen));
-    painter.setBrush(isHighlighted ? QBrush() : QBrush(theme.color(ui::ColorRole::Canvas, 0.45)));
-    const double radius = node.radius * (isHighlighted ? 1.22 : 1.12);
-    painter.drawEllipse(node.center, radius, radius);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.color(ui::ColorRole::Canvas, 0.45));
+    painter.drawEllipse(node.center, node.radius * 1.12, node.radius * 1.12);
 }
 
 // A band runs through the nodes in their order. The two bands differ in width, so that both can be seen where they meet.
@@ -159,7 +166,7 @@ void drawMark(QPainter& painter, const NodeShape& node, const QString& words, co
 void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape& to, const ui::Theme& theme)
 {
     const QLineF line(from.center, to.center);
-    const double gap = 1.45 * from.radius / std::max(line.length(), 1.0); // It clears the emphasis.
+    const double gap = 1.45 * from.radius / std::max(line.length(), 1.0); // It clears the halo.
     const QLineF arrow(line.pointAt(gap), line.pointAt(1 - gap));
     painter.setPen(QPen(theme.color(ui::ColorRole::Accent), theme.scaled(3), Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(arrow);
@@ -194,6 +201,11 @@ void Spotlight::edit(Picture& picture) const
         keepParts(picture, *parts);
     if (isAsking)
         hideMajorities(picture);
+    for (NodeShape& node : picture.nodes) {
+        node.isPointedOut = std::ranges::count(highlight, node.id) > 0;
+        if (node.id == marked) // The mark takes the place of its ring.
+            node.timerLeft.reset();
+    }
 }
 
 void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trace::ClusterState& state,
@@ -203,10 +215,10 @@ void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trac
     for (const std::vector<raft::NodeId>& nodes : majorities)
         drawMajority(painter, picture, nodes, &nodes == &majorities.front(), theme);
     for (const NodeShape& node : picture.nodes) {
-        if (!highlight.empty())
-            drawEmphasis(painter, node, std::ranges::count(highlight, node.id) > 0, theme);
+        if (!highlight.empty() && !node.isPointedOut)
+            drawVeil(painter, node, theme);
         if (const NodeShape* from = picture.node(sender);
-            from != nullptr && from != &node && std::ranges::count(highlight, node.id) > 0)
+            from != nullptr && from != &node && node.isPointedOut)
             drawArrowBetween(painter, *from, node, theme);
         if (const auto* own = state.node(node.id); own && parts && parts->contains(QLatin1String("values")))
             drawFirstValue(painter, node, *own->keyValues, theme);

@@ -24,8 +24,9 @@ struct VoteMarksTr {
 
 SeatRow rowOf(const NodeState& candidate, const std::vector<NodeId>& voters, const ClusterState& state)
 {
-    std::vector<VoteView> votes = candidate.votes;
-    votes.push_back({candidate.id, VoteStanding::Granted}); // A node that is leaving is not among the voters.
+    // A node that is leaving is not among the voters, and so gets no seat.
+    std::vector<VoteView> votes{{candidate.id, VoteStanding::Granted}};
+    votes.insert(votes.end(), candidate.votes.begin(), candidate.votes.end());
     std::ranges::stable_sort(votes, {}, &VoteView::receivedBy);
     SeatRow row{.needed = raft::neededToWin(state.rulesOf(candidate.id))(voters.size())};
     for (const VoteView& vote : votes) {

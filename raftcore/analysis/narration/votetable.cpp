@@ -114,7 +114,7 @@ public:
             column.cells.push_back(cellIn(column, node.id, all));
         const VoteTally latest = rounds.size() > 1 ? tallyOf({rounds.back()}) : all;
         const bool isOpen = column.isCurrent && column.first == column.last;
-        column.outcome = {.kind = outcomeOf(latest, isOpen), .winners = latest.winners, .event = latest.decidingEvent};
+        column.outcome = {.kind = outcomeOf(latest, isOpen), .winners = latest.winners, .event = latest.decidingEvent, .subject = latest.subject()};
         addWords(column.outcome, latest, column);
         return column;
     }

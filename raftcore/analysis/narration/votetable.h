@@ -49,7 +49,8 @@ struct VoteOutcome {
     std::vector<raft::NodeId> winners{};
     Text words{}; // "split, 2 : 2"
     Text about{};
-    std::uint64_t event = 0;
+    std::uint64_t event = 0;   // A click goes there.
+    std::uint64_t subject = 0; // The event that Why explains: the victory, or else the best candidacy.
     friend bool operator==(const VoteOutcome&, const VoteOutcome&) = default;
 };
 

@@ -55,8 +55,6 @@ VoteAnswer& VoteTally::note(const NodeId& voter, const VoteAnswer& answer)
     auto known = std::ranges::find(answers, answer.candidate, &VoteAnswer::candidate);
     if (known != answers.end() && known->isGranted)
         return *known;
-    if (winners.empty())
-        decidingEvent = answer.event;
     return known != answers.end() ? *known = answer : answers.emplace_back(answer);
 }
 
@@ -65,7 +63,9 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
     using enum VoteFact::Kind;
     using Fate = VoteAnswer::Fate;
     if (firstEvent == 0)
-        firstEvent = decidingEvent = fact.event;
+        firstEvent = fact.event;
+    if (winners.empty())
+        decidingEvent = fact.event;
     VoterRecord& record = voters[fact.voter];
     const auto noteSilence = [&](VoteCell::Kind kind) {
         record.silence = kind;
@@ -119,11 +119,8 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
         break;
     case Won:
     case Followed:
-        if (std::ranges::count(winners, fact.candidate) > 0)
-            break;
-        if (winners.empty())
-            decidingEvent = fact.event;
-        winners.push_back(fact.candidate);
+        if (std::ranges::count(winners, fact.candidate) == 0)
+            winners.push_back(fact.candidate);
         break;
     }
 }
@@ -170,6 +167,16 @@ std::vector<NodeId> VoteTally::deniers(Denial denial) const
             found.push_back(voter);
     }
     return found;
+}
+
+std::uint64_t VoteTally::subject() const
+{
+    for (const NodeId& candidate : winners.empty() ? candidates() : std::vector<NodeId>()) {
+        const auto own = voters.find(candidate);
+        if (const VoteAnswer* vote = own != voters.end() ? answerTo(candidate, own->second) : nullptr)
+            return vote->event;
+    }
+    return decidingEvent;
 }
 
 // A voter is out of reach if it has voted for another, has denied this one, is away, or has missed a request.

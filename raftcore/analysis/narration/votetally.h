@@ -30,7 +30,7 @@ struct VoteTally {
     std::vector<raft::NodeId> winners;
     std::size_t needed = 0, voterCount = 0; // as in VoteFact
     std::uint64_t firstEvent = 0;
-    std::uint64_t decidingEvent = 0; // the first victory, or else the latest answer
+    std::uint64_t decidingEvent = 0; // the first victory, or else the latest fact
 
     // With a viewpoint, the facts are those that isSeenFrom() it.
     void add(const raft::index::VoteFact& fact, const raft::NodeId& viewpoint);
@@ -39,6 +39,7 @@ struct VoteTally {
     [[nodiscard]] std::vector<raft::NodeId> votersFor(const raft::NodeId& candidate) const;
     [[nodiscard]] std::size_t countFor(const raft::NodeId& candidate, VoteAnswer::Fate fate) const;
     [[nodiscard]] std::vector<raft::NodeId> deniers(raft::trace::Denial denial) const;
+    [[nodiscard]] std::uint64_t subject() const; // as in VoteOutcome
     // `isOpen`: a candidate still waits for votes.
     [[nodiscard]] VoteOutcome::Kind outcome(bool isOpen) const;
 

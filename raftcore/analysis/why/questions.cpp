@@ -8,6 +8,7 @@
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/analysis/why/answers.h"
+#include "raftcore/analysis/why/campaign.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/faultwords.h"
@@ -360,6 +361,31 @@ Text wordsOf(const trace::Event& event)
                       event.body);
 }
 
+// Once time has passed since a node began a campaign that it has not won, that is the first question.
+void askOfCandidacy(const trace::Event& event, const Evidence& evidence, std::vector<Question>& list)
+{
+    const auto* role = std::get_if<RoleChanged>(&event.body);
+    const auto* vote = std::get_if<VoteDecided>(&event.body);
+    const bool begins = role ? role->to == Role::Candidate || role->to == Role::PreCandidate : vote && vote->candidate == event.node;
+    if (!begins || event.t == evidence.state.t || !evidence.store.header().knows(Known::Rules))
+        return;
+    const auto campaign = lastCampaign(evidence, event.node, evidence.all<VoteDecided>(event.node).after(event.n - 1));
+    if (!campaign)
+        return;
+    if (const auto end = evidence.event(campaign->ended)) {
+        const auto* next = std::get_if<RoleChanged>(&end->body);
+        const auto* term = std::get_if<TermChanged>(&end->body);
+        if ((next && next->to == Role::Leader) || (term && std::holds_alternative<raft::why::PreVoteWon>(term->why)))
+            return;
+    }
+    Question question = aboutFailedElection(event, campaign->term);
+    if (campaign->pre)
+        question.words = Tr::tr("Why has %1 not won its pre-vote?").arg(text::of(event.node));
+    else if (campaign->ended == 0)
+        question.words = Tr::tr("Why has %1 not won term %2?").arg(text::of(event.node), text::of(campaign->term));
+    list.push_back(question);
+}
+
 void askOfEvent(const EventRef& ref, const Evidence& evidence, std::vector<Question>& list)
 {
     const ClusterState& state = evidence.state;
@@ -369,6 +395,7 @@ void askOfEvent(const EventRef& ref, const Evidence& evidence, std::vector<Quest
         return;
     if (std::holds_alternative<Requested>(event.body))
         list.push_back(make(Ask::Request, ref, Tr::tr("What happened to this request?")));
+    askOfCandidacy(event, evidence, list);
     list.push_back(make(Ask::Event, ref, wordsOf(event)));
     const auto packet = visitSealed(Overloaded{
                                        [](const PacketSent& e) { return std::optional(e.id); },

@@ -111,8 +111,6 @@ private Q_SLOTS:
                 for (NodeState& node : state.nodes) {
                     node.up = true;
                     node.role = Role::Candidate;
-                    for (unsigned voter = 1; voter <= nodes; ++voter)
-                        node.votes.push_back({nameOf(voter), VoteStanding::Unknown});
                 }
                 const Picture picture = build(state, lookAt(size));
                 const QByteArray name = QStringLiteral("%1×%2, %3 nodes").arg(size.width()).arg(size.height()).arg(nodes).toUtf8();
@@ -124,10 +122,14 @@ private Q_SLOTS:
                         QVERIFY2(&other == &node || distanceOf(node.center, other.center) > 2.5 * picture.radius, name);
                         QVERIFY2(!picture.wordsOf(node).intersects({other.center - reach, other.center + reach}), name);
                     }
-                    for (const VoteMark& vote : node.votes) {
-                        for (const VoteMark& other : node.votes)
-                            QVERIFY2(&vote == &other || distanceOf(vote.center, other.center) >= 2 * voteRadius(node.radius), name);
-                    }
+                }
+                QVERIFY2(picture.seats.size() == nodes, name);
+                for (const SeatsShape& seats : picture.seats) {
+                    QVERIFY2(QRectF(QPointF(), size).contains(seats.room), name);
+                    for (const SeatsShape& other : picture.seats)
+                        QVERIFY2(&seats == &other || !seats.room.intersects(other.room), name);
+                    for (const NodeShape& node : picture.nodes)
+                        QVERIFY2(!seats.room.intersects(picture.wordsOf(node)) && !seats.room.intersects({node.center - reach, node.center + reach}), name);
                 }
             }
         }

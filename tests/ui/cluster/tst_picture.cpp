@@ -156,20 +156,42 @@ private Q_SLOTS:
         QVERIFY(build(state, look).packets.empty());
     }
 
-    void votesStandAtTheBearingOfTheirVoters()
+    void aVoteLeadsFromItsVoterToItsCandidate()
     {
         ClusterState state = cluster(5);
         NodeState& candidate = state.nodes[0];
         candidate.up = true;
         candidate.role = Role::Candidate;
-        for (const char* voter : {"S2", "S3", "S4", "S5"})
-            candidate.votes.push_back({NodeId(voter), VoteStanding::Granted});
+        candidate.votes = {{NodeId("S2"), VoteStanding::Granted}, {NodeId("S3"), VoteStanding::Refused}, {NodeId("S4")}};
         const Picture picture = build(state, lookAt({720, 540}));
-        QCOMPARE(picture.nodes[0].votes.size(), std::size_t(4));
-        for (const VoteMark& vote : picture.nodes[0].votes) {
-            const QPointF way = picture.node(vote.voter)->center - picture.nodes[0].center, mark = vote.center - picture.nodes[0].center;
-            QVERIFY(std::abs(std::atan2(way.y(), way.x()) - std::atan2(mark.y(), mark.x())) < 0.01);
-            QVERIFY(distanceOf(vote.center, picture.nodes[0].center) < picture.radius);
+        QCOMPARE(picture.votes.size(), std::size_t(2));
+        const LinkShape &vote = picture.votes[0].way, &denial = picture.votes[1].way;
+        QVERIFY(distanceOf(vote.start, picture.nodes[1].center) < 1.2 * picture.radius);
+        QVERIFY(distanceOf(vote.end, picture.nodes[0].center) < 1.2 * picture.radius);
+        QVERIFY(distanceOf(denial.end, picture.nodes[2].center) < 2 * picture.radius);
+        QCOMPARE(picture.seats.at(0).rows.at(0).boxes.size(), std::size_t(3));
+    }
+
+    void withManyNodesOnlyTheCandidateInFocusHasArrows()
+    {
+        ClusterState state = cluster(50);
+        for (std::size_t i = 0; i < 50; ++i) {
+            state.nodes[i].up = true;
+            if (i < 2)
+                state.nodes[i].role = Role::Candidate;
+            else
+                state.nodes[i % 2].votes.push_back({state.nodes[i].id, VoteStanding::Granted});
+        }
+        Look look = lookAt({900, 600});
+        for (const auto& [focus, candidate] : {std::pair("S1", "S1"), std::pair("S2", "S2"), std::pair("S4", "S2")}) {
+            look.focus = ui::scene::Focus{ui::scene::Focus::Source::User, {NodeId(focus)}};
+            const Picture picture = build(state, look);
+            QCOMPARE(picture.votes.size(), std::size_t(24));
+            for (const VoteShape& vote : picture.votes)
+                QVERIFY(vote.arrow.candidate == NodeId(candidate));
+            QCOMPARE(picture.seats.size(), std::size_t(2));
+            QCOMPARE(picture.seats[0].rows.at(0).boxes.size(), std::size_t(1));
+            QCOMPARE(QString(picture.seats[0].seats.rows[0].count), QStringLiteral("25 of 26"));
         }
     }
 
@@ -287,8 +309,8 @@ private Q_SLOTS:
         Look look = lookAt({720, 540});
         look.isSlow = true;
         const Picture picture = build(state, look);
-        QCOMPARE(picture.nodes[0].note, QStringLiteral("1 pre-votes; a majority is 3"));
-        QCOMPARE(picture.nodes[1].note, QStringLiteral("1 votes; a majority is 3"));
+        QCOMPARE(QString(ui::scene::about(picture.seats.at(0).seats)), QStringLiteral("S1 has 1 of the 3 pre-votes that it needs: S1."));
+        QCOMPARE(QString(ui::scene::about(picture.seats.at(1).seats)), QStringLiteral("S2 has 1 of the 3 votes that it needs: S2."));
     }
 
     // Each of five nodes is in one of three groups, and S1 is the leader.

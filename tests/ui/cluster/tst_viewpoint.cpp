@@ -38,7 +38,7 @@ struct Views {
     Views(const Run& run, const NodeId& viewpoint, double rate = 1.0 / 25)
     {
         themes.setMotion(ui::MotionPreference::Reduced);
-        picture.setLogsView(&logs, [this] { return logs.room(); });
+        picture.setLogsView(&logs, nullptr, [this] { return logs.room(); });
         logs.setScene([this] { return picture.sceneNow(); });
         picture.resize(640, 460);
         logs.resize(420, 360);

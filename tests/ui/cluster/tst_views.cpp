@@ -251,7 +251,7 @@ private Q_SLOTS:
         session.open(cluster, trace);
         ClusterView view(session, themes, actions);
         LogsView logs(session, themes);
-        view.setLogsView(&logs, [&logs] { return logs.room(); });
+        view.setLogsView(&logs, nullptr, [&logs] { return logs.room(); });
         const auto hasRows = [&view] {
             view.grab();
             return !view.shownPicture().nodes.at(0).logRect.isNull();

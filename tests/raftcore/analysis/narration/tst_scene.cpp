@@ -123,24 +123,17 @@ private Q_SLOTS:
         QVERIFY(gaps > 0 && snapshots > 0);
     }
 
-    void aNodeShowsTheVoteAndTheDenialThatItHasDecided()
+    void aNodeShowsTheDenialThatItHasDecided()
     {
         std::set<QString> reasons;
-        int votes = 0;
         const auto check = [&](const trace::Event& event, const ClusterState& state) {
             const auto* decided = std::get_if<VoteDecided>(&event.body);
             if (decided == nullptr || decided->candidate == event.node)
                 return;
             const NodeState& voter = *state.node(event.node);
             const NodeState& candidate = *state.node(decided->candidate);
-            const QString note = ui::scene::noteOf(voter, state, true);
+            const QString note = ui::scene::noteOf(voter, state);
             const QString name = ui::text::of(candidate.id);
-            if (decided->granted && !decided->pre && !voter.leader && voter.role == Role::Follower) {
-                const bool isOver = !candidate.up || candidate.role != Role::Candidate
-                    || candidate.currentTerm != decided->term;
-                QCOMPARE(note.startsWith("voted for " + name), !isOver);
-                ++votes;
-            }
             const QString denial = note.contains("denied ")
                 ? note.sliced(note.indexOf("denied ")).section(u'\n', 0, 1)
                 : QString();
@@ -157,8 +150,7 @@ private Q_SLOTS:
         };
         for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
             watchRun(seed, check);
-        QVERIFY(votes > 0 && reasons.contains("('s log is behind)")
-                && reasons.contains("(one vote per term)"));
+        QVERIFY(reasons.contains("('s log is behind)") && reasons.contains("(one vote per term)"));
     }
 
     void theFocusGetsItsLabelsAndMovesNoCard()
@@ -179,7 +171,7 @@ private Q_SLOTS:
             viewing.focus = Focus{Focus::Source::User, {node.id}};
             const ui::scene::Scene chosen = ui::scene::sceneOf(state, viewing);
             QCOMPARE(cardsOf(chosen), cardsOf(usual));
-            if (const QString note = ui::scene::noteOf(node, state, true); !note.isEmpty())
+            if (const QString note = ui::scene::noteOf(node, state); !note.isEmpty())
                 QVERIFY(QString(chosen.nodeNotes.at(node.id)).endsWith(note));
             for (const ui::scene::Scene* scene : {&usual, &chosen}) {
                 QStringList labels = labelsOfFocus(*scene);
@@ -192,7 +184,7 @@ private Q_SLOTS:
         for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
             watchRun(seed, check);
         for (const char* part : {"AppendEntries from", "prevLogTerm matches", "a majority is", "keeps for",
-                                 "lost: ", "voted for"})
+                                 "lost: ", "denied S"})
             QVERIFY2(std::ranges::any_of(seen,
                                          [&](const QString& label) { return label.contains(QString(part)); }),
                      part);
@@ -227,7 +219,9 @@ private Q_SLOTS:
         NodeState& leaving = state.nodes[0];
         leaving.role = Role::Candidate;
         leaving.votes = {{NodeId("S2"), trace::VoteStanding::Granted}};
-        QCOMPARE(QString(ui::scene::noteOf(leaving, state, true)), "1 votes; a majority is 2\nnot a member");
+        QCOMPARE(QString(ui::scene::noteOf(leaving, state)), "not a member");
+        QCOMPARE(QString(ui::scene::about(ui::scene::seatsOf(state).at(0))),
+                 "S1 has 1 of the 2 votes that it needs: S2.");
     }
 
     void jointConsensusCountsTheOldAndTheNewVotersApart()
@@ -247,7 +241,10 @@ private Q_SLOTS:
         first.role = Role::Candidate;
         first.votes = {{NodeId("S3"), trace::VoteStanding::Granted},
                        {NodeId("S4"), trace::VoteStanding::GrantedInFlight}};
-        QCOMPARE(QString(ui::scene::noteOf(first, state, true)), "old 2/3, new 1/3\nold voter");
+        QCOMPARE(QString(ui::scene::noteOf(first, state)), "old voter");
+        QCOMPARE(QString(ui::scene::about(ui::scene::seatsOf(state).at(0))),
+                 "(old) S1 has 2 of the 2 votes that it needs: S1, S3.\n"
+                 "(new) S1 has 1 of the 2 votes that it needs: S3.");
 
         first.role = Role::Leader;
         first.durableIndex = Index(1);
@@ -260,7 +257,7 @@ private Q_SLOTS:
                  "0 copies; a majority is 2");
         QStringList notes;
         for (const NodeState& node : state.nodes)
-            notes << ui::scene::noteOf(node, state, true);
+            notes << ui::scene::noteOf(node, state);
         QCOMPARE(notes.join(u'|'), "old voter|old voter|old and new voter|new voter|new voter");
         state.nodes[1].configuration = Configuration::ofVoters(joint.outgoing);
         QVERIFY(ui::scene::noteOf(state.nodes[1], state, true).isEmpty());

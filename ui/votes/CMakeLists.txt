@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: MIT
+raftarium_library(ui_votes COLD
+  SOURCES votesgeometry.cpp votespainter.cpp votesview.cpp
+  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets)
