@@ -2557,6 +2557,10 @@
         <source>Web pages (*.html)</source>
         <translation>Webseiten (*.html)</translation>
     </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -3720,6 +3724,10 @@
     <message>
         <source>Costs</source>
         <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
     </message>
 </context>
 <context>
@@ -6072,10 +6080,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Logs neben den Knoten</translation>
     </message>
     <message>
-        <source>Shows a large picture with the logs.</source>
-        <translation>Zeigt ein großes Bild mit den Logs.</translation>
-    </message>
-    <message>
         <source>Pause at each caption</source>
         <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
@@ -6102,6 +6106,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>You already see the whole cluster.</source>
         <translation>Sie sehen bereits den ganzen Cluster.</translation>
+    </message>
+    <message>
+        <source>Shows a large picture with the logs or the votes.</source>
+        <translation>Zeigt ein großes Bild mit den Logs oder den Stimmen.</translation>
     </message>
 </context>
 <context>
@@ -15936,11 +15944,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Snapshot</translation>
     </message>
     <message>
-        <source>old %1/%2, new %3/%4</source>
-        <comment>votes of the old and of the new voters</comment>
-        <translation>alt %1/%2, neu %3/%4</translation>
-    </message>
-    <message>
         <source>denied %1</source>
         <comment>a candidate</comment>
         <translation>Nein zu %1</translation>
@@ -15948,10 +15951,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>voted for %1</source>
         <translation>stimmte für %1</translation>
-    </message>
-    <message>
-        <source>would vote for %1</source>
-        <translation>würde %1 wählen</translation>
     </message>
     <message>
         <source>receiving snapshot: %1%</source>
@@ -16073,20 +16072,6 @@ hat Index %1 und Term %2</translation>
         <source>Earlier, at %1</source>
         <comment>a time</comment>
         <translation>Früher, bei %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes</source>
-        <translation>
-            <numerusform>%n Stimme</numerusform>
-            <numerusform>%n Stimmen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pre-votes</source>
-        <translation>
-            <numerusform>%n Pre-Vote</numerusform>
-            <numerusform>%n Pre-Votes</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1; a majority is %2</source>
@@ -16394,14 +16379,6 @@ hat Index %1 und Term %2</translation>
         <translation>Seine Seite der Partition: %1 (%2).</translation>
     </message>
     <message>
-        <source>%1 said yes.</source>
-        <translation>%1 hat zugestimmt.</translation>
-    </message>
-    <message>
-        <source>%1 said no.</source>
-        <translation>%1 hat abgelehnt.</translation>
-    </message>
-    <message>
         <source>Your program is starting…</source>
         <translation>Ihr Programm startet…</translation>
     </message>
@@ -16453,10 +16430,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Hold %1 for the truth. Esc returns.</source>
         <translation>%1 halten: Wahrheit. Esc: zurück.</translation>
-    </message>
-    <message>
-        <source>No answer from %1 has arrived.</source>
-        <translation>Von %1 ist keine Antwort angekommen.</translation>
     </message>
     <message>
         <source>%1 cannot see whether it arrives.</source>
@@ -17891,8 +17864,20 @@ hat Index %1 und Term %2</translation>
         <translation>Nur aus Nachrichten bekannt</translation>
     </message>
     <message>
-        <source>A mark inside a node is something that it knows.</source>
-        <translation>Was in einem Knoten steht, weiß er selbst.</translation>
+        <source>Vote, received</source>
+        <translation>Stimme, erhalten</translation>
+    </message>
+    <message>
+        <source>Vote, on its way</source>
+        <translation>Stimme, unterwegs</translation>
+    </message>
+    <message>
+        <source>Votes needed</source>
+        <translation>Nötige Stimmen</translation>
+    </message>
+    <message>
+        <source>Denial</source>
+        <translation>Ablehnung</translation>
     </message>
 </context>
 <context>
@@ -23171,6 +23156,383 @@ ab %2</translation>
     <message>
         <source>%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.</source>
         <translation>%2 hat %1 bestätigt, dass ihre Logs bis Index %3 übereinstimmen. Der Rest ist unbekannt.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Votes</name>
+    <message>
+        <source>down</source>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>leader: its heartbeats reset the other timers</source>
+        <translation>Leader: Seine Heartbeats setzen die Timer zurück</translation>
+    </message>
+    <message>
+        <source>no timer</source>
+        <translation>kein Timer</translation>
+    </message>
+    <message>
+        <source>timer held</source>
+        <translation>Timer angehalten</translation>
+    </message>
+    <message>
+        <source>Who times out next</source>
+        <translation>Wessen Timer als Nächstes abläuft</translation>
+    </message>
+    <message>
+        <source>This run does not record its timers.</source>
+        <translation>Dieser Lauf zeichnet seine Timer nicht auf.</translation>
+    </message>
+    <message>
+        <source>Elections are by hand, so no timer runs.</source>
+        <translation>Wahlen starten von Hand, daher läuft kein Timer.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>votes that a candidate has, and needs</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <comment>voters</comment>
+        <translation>alt</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <comment>voters</comment>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>%1 would vote for %2.</source>
+        <translation>%1 würde für %2 stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2.</source>
+        <translation>%1 hat für %2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>Its reply is not known to have arrived.</source>
+        <translation>Soweit bekannt, ist die Antwort noch nicht angekommen.</translation>
+    </message>
+    <message>
+        <source>Its reply has arrived.</source>
+        <translation>Die Antwort ist angekommen.</translation>
+    </message>
+    <message>
+        <source>Its reply was lost.</source>
+        <translation>Die Antwort ging verloren.</translation>
+    </message>
+    <message>
+        <source>That candidate no longer runs in this term.</source>
+        <translation>Dieser Kandidat tritt in diesem Term nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of the %3 pre-votes that it needs: %4.</source>
+        <translation>%1 hat %2 von %3 nötigen Pre-Votes: %4.</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of the %3 votes that it needs: %4.</source>
+        <translation>%1 hat %2 von %3 nötigen Stimmen: %4.</translation>
+    </message>
+    <message>
+        <source>%1 has seen no election yet.</source>
+        <translation>%1 hat noch keine Wahl gesehen.</translation>
+    </message>
+    <message>
+        <source>No election yet.</source>
+        <translation>Noch keine Wahl.</translation>
+    </message>
+    <message>
+        <source>This run has not revealed an election and its term yet.</source>
+        <translation>Dieser Lauf hat noch keine Wahl mit ihrem Term gezeigt.</translation>
+    </message>
+    <message>
+        <source>Pre-vote for term %1</source>
+        <translation>Pre-Vote für Term %1</translation>
+    </message>
+    <message>
+        <source>Each of the terms %1 to %2</source>
+        <translation>Jeder der Terms %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Term %1</source>
+        <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a term, and what happened in it</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>not asked</source>
+        <translation>nicht gefragt</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>keine Antwort</translation>
+    </message>
+    <message>
+        <source>denied %1</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>a candidate</comment>
+        <translation>für %1</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>für sich</translation>
+    </message>
+    <message>
+        <source>itself or %1</source>
+        <translation>sich oder %1</translation>
+    </message>
+    <message>
+        <source>%1 asked for pre-votes.</source>
+        <translation>%1 hat um Pre-Votes gebeten.</translation>
+    </message>
+    <message>
+        <source>%1 voted for itself.</source>
+        <translation>%1 hat für sich selbst gestimmt.</translation>
+    </message>
+    <message>
+        <source>The request to %1 was lost.</source>
+        <translation>Die Anfrage an %1 ging verloren.</translation>
+    </message>
+    <message>
+        <source>No request has reached %1.</source>
+        <translation>Keine Anfrage hat %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 was asked, and has not answered.</source>
+        <translation>%1 wurde gefragt und hat nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 was paused.</source>
+        <translation>%1 war angehalten.</translation>
+    </message>
+    <message>
+        <source>%1 was down.</source>
+        <translation>%1 war ausgefallen.</translation>
+    </message>
+    <message>
+        <source>What %1 did is not known.</source>
+        <translation>Was %1 getan hat, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>no known winner</source>
+        <translation>kein Sieger bekannt</translation>
+    </message>
+    <message>
+        <source>No winner is known.</source>
+        <translation>Es ist kein Sieger bekannt.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1 von %2 Stimmen</translation>
+    </message>
+    <message>
+        <source>No candidate has enough votes yet.</source>
+        <translation>Noch hat kein Kandidat genug Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 won</source>
+        <translation>%1 gewinnt</translation>
+    </message>
+    <message>
+        <source>%1 became leader.</source>
+        <translation>%1 wurde Leader.</translation>
+    </message>
+    <message>
+        <source>leaders: %1</source>
+        <translation>Leader: %1</translation>
+    </message>
+    <message>
+        <source>split</source>
+        <translation>Patt</translation>
+    </message>
+    <message>
+        <source>split, %1</source>
+        <comment>2 : 2</comment>
+        <translation>Patt, %1</translation>
+    </message>
+    <message>
+        <source>The votes went to several candidates, and none has enough.</source>
+        <translation>Die Stimmen gingen an mehrere Kandidaten, und keiner hat genug.</translation>
+    </message>
+    <message>
+        <source>log is behind</source>
+        <translation>Log ist veraltet</translation>
+    </message>
+    <message>
+        <source>Too many voters have a log that is more up to date than the candidate&apos;s.</source>
+        <translation>Zu viele Voter haben ein aktuelleres Log als der Kandidat.</translation>
+    </message>
+    <message>
+        <source>votes lost</source>
+        <translation>Stimmen verloren</translation>
+    </message>
+    <message>
+        <source>Enough nodes voted for one candidate, but their replies were lost.</source>
+        <translation>Genug Knoten haben für einen Kandidaten gestimmt, aber ihre Antworten gingen verloren.</translation>
+    </message>
+    <message>
+        <source>votes too late</source>
+        <translation>Stimmen zu spät</translation>
+    </message>
+    <message>
+        <source>Enough nodes voted for one candidate, but it did not get their replies in time.</source>
+        <translation>Genug Knoten haben für einen Kandidaten gestimmt, aber ihre Antworten kamen nicht rechtzeitig an.</translation>
+    </message>
+    <message>
+        <source>requests lost</source>
+        <translation>Anfragen verloren</translation>
+    </message>
+    <message>
+        <source>The requests did not reach enough voters.</source>
+        <translation>Die Anfragen haben nicht genug Voter erreicht.</translation>
+    </message>
+    <message>
+        <source>there is a leader</source>
+        <translation>es gibt einen Leader</translation>
+    </message>
+    <message>
+        <source>term is old</source>
+        <translation>Term ist veraltet</translation>
+    </message>
+    <message>
+        <source>Too many voters had already left this term behind.</source>
+        <translation>Zu viele Voter hatten diesen Term schon hinter sich.</translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <translation>zu wenige Stimmen</translation>
+    </message>
+    <message>
+        <source>Too few nodes gave their vote.</source>
+        <translation>Zu wenige Knoten haben ihre Stimme gegeben.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its pre-vote.</source>
+        <translation>%1 hat %2 das Pre-Vote verweigert.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote.</source>
+        <translation>%1 hat %2 die Stimme verweigert.</translation>
+    </message>
+    <message>
+        <source>It had already voted in this term.</source>
+        <translation>Er hatte in diesem Term schon gewählt.</translation>
+    </message>
+    <message>
+        <source>Its own log is more up to date.</source>
+        <translation>Sein eigenes Log ist aktueller.</translation>
+    </message>
+    <message>
+        <source>The candidate&apos;s term was too low.</source>
+        <translation>Der Term des Kandidaten war zu niedrig.</translation>
+    </message>
+    <message>
+        <source>It knew of an active leader.</source>
+        <translation>Er wusste von einem aktiven Leader.</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>Pre-Vote</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rounds</source>
+        <translation>
+            <numerusform>%n Runde</numerusform>
+            <numerusform>%n Runden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n Term</numerusform>
+            <numerusform>%n Terms</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 denied one or more of %2.</source>
+        <translation>%1 hat mindestens einen davon abgelehnt: %2.</translation>
+    </message>
+    <message>
+        <source>%1 voted for one of %2.</source>
+        <translation>%1 hat für einen davon gestimmt: %2.</translation>
+    </message>
+    <message>
+        <source>A crash undid a vote that it had neither stored nor sent.</source>
+        <translation>Ein Absturz hat eine Stimme gelöscht, die er weder gespeichert noch gesendet hatte.</translation>
+    </message>
+    <message>
+        <source>Raft allows only one vote in a term.</source>
+        <translation>Raft erlaubt nur eine Stimme pro Term.</translation>
+    </message>
+    <message>
+        <source>For %1: %2.</source>
+        <comment>a candidate, its voters</comment>
+        <translation>Für %1: %2.</translation>
+    </message>
+    <message>
+        <source>A candidate needs %1.</source>
+        <comment>a number of votes</comment>
+        <translation>Ein Kandidat braucht %1.</translation>
+    </message>
+    <message>
+        <source>Several nodes became leader (%1), but Raft allows only one in a term.</source>
+        <translation>Mehrere Knoten wurden Leader (%1), aber Raft erlaubt nur einen pro Term.</translation>
+    </message>
+    <message>
+        <source>Too many voters knew of an active leader.</source>
+        <translation>Zu viele Voter wussten von einem aktiven Leader.</translation>
+    </message>
+    <message>
+        <source>Who times out next without a heartbeat</source>
+        <translation>Wessen Timer ohne Heartbeat zuerst abläuft</translation>
+    </message>
+</context>
+<context>
+    <name>ui::VotesView</name>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>One row per node and one column per term. The arrow keys move between cells, and Return goes to that moment.</source>
+        <translation>Eine Zeile pro Knoten und eine Spalte pro Term. Die Pfeiltasten wechseln die Zelle, und die Eingabetaste springt zu diesem Moment.</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>Terms</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Each node draws a random timeout. A heartbeat, or a vote that it grants, starts its timer again. The first whose bar runs out starts an election.</source>
+        <translation>Jeder Knoten zieht ein zufälliges Timeout. Ein Heartbeat oder eine Stimme, die er vergibt, startet seinen Timer neu. Wessen Balken zuerst abläuft, startet eine Wahl.</translation>
+    </message>
+    <message>
+        <source>Election timer of %1: %2</source>
+        <translation>Wahl-Timer von %1: %2</translation>
+    </message>
+    <message>
+        <source>Ask why</source>
+        <translation>Nach dem Warum fragen</translation>
     </message>
 </context>
 <context>
@@ -31169,6 +31531,14 @@ ab %2</translation>
         <source>for the transfer to %1, which was given up</source>
         <comment>2 s …</comment>
         <translation>für die aufgegebene Übergabe an %1</translation>
+    </message>
+    <message>
+        <source>Why has %1 not won its pre-vote?</source>
+        <translation>Warum hat %1 sein Pre-Vote nicht gewonnen?</translation>
+    </message>
+    <message>
+        <source>Why has %1 not won term %2?</source>
+        <translation>Warum hat %1 Term %2 noch nicht gewonnen?</translation>
     </message>
 </context>
 </TS>

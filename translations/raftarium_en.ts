@@ -288,20 +288,6 @@
 <context>
     <name>ui::ClusterPainter</name>
     <message numerus="yes">
-        <source>%n votes</source>
-        <translation>
-            <numerusform>%n vote</numerusform>
-            <numerusform>%n votes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pre-votes</source>
-        <translation>
-            <numerusform>%n pre-vote</numerusform>
-            <numerusform>%n pre-votes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n copies</source>
         <translation>
             <numerusform>%n copy</numerusform>
@@ -512,6 +498,23 @@
         <translation>
             <numerusform>%Ln message so far</numerusform>
             <numerusform>%Ln messages so far</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Votes</name>
+    <message numerus="yes">
+        <source>%n rounds</source>
+        <translation>
+            <numerusform>%n round</numerusform>
+            <numerusform>%n rounds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n term</numerusform>
+            <numerusform>%n terms</numerusform>
         </translation>
     </message>
 </context>

@@ -2553,6 +2553,10 @@
         <source>Web pages (*.html)</source>
         <translation>网页 (*.html)</translation>
     </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -3713,6 +3717,10 @@
     <message>
         <source>Costs</source>
         <translation>代价</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
     </message>
 </context>
 <context>
@@ -6064,10 +6072,6 @@ The file may have been moved or changed since the import.</source>
         <translation>节点旁的日志</translation>
     </message>
     <message>
-        <source>Shows a large picture with the logs.</source>
-        <translation>显示大幅集群图和日志。</translation>
-    </message>
-    <message>
         <source>Pause at each caption</source>
         <translation>每条解说处暂停</translation>
     </message>
@@ -6094,6 +6098,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>You already see the whole cluster.</source>
         <translation>现在显示的已经是整个集群。</translation>
+    </message>
+    <message>
+        <source>Shows a large picture with the logs or the votes.</source>
+        <translation>显示大幅集群图，以及日志或投票。</translation>
     </message>
 </context>
 <context>
@@ -15901,11 +15909,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>old %1/%2, new %3/%4</source>
-        <comment>votes of the old and of the new voters</comment>
-        <translation>旧 %1/%2，新 %3/%4</translation>
-    </message>
-    <message>
         <source>denied %1</source>
         <comment>a candidate</comment>
         <translation>拒绝 %1</translation>
@@ -15913,10 +15916,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>voted for %1</source>
         <translation>投给了 %1</translation>
-    </message>
-    <message>
-        <source>would vote for %1</source>
-        <translation>会投给 %1</translation>
     </message>
     <message>
         <source>receiving snapshot: %1%</source>
@@ -16038,18 +16037,6 @@ index %1 and term %2</source>
         <source>Earlier, at %1</source>
         <comment>a time</comment>
         <translation>此前，%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes</source>
-        <translation>
-            <numerusform>%n 票</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pre-votes</source>
-        <translation>
-            <numerusform>%n 张预投票</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1; a majority is %2</source>
@@ -16356,14 +16343,6 @@ index %1 and term %2</source>
         <translation>它所在的分区一侧：%1（%2）。</translation>
     </message>
     <message>
-        <source>%1 said yes.</source>
-        <translation>%1 已同意。</translation>
-    </message>
-    <message>
-        <source>%1 said no.</source>
-        <translation>%1 已拒绝。</translation>
-    </message>
-    <message>
         <source>Your program is starting…</source>
         <translation>你的程序正在启动…</translation>
     </message>
@@ -16415,10 +16394,6 @@ index %1 and term %2</source>
     <message>
         <source>Hold %1 for the truth. Esc returns.</source>
         <translation>按住 %1 看真实情况，Esc 返回。</translation>
-    </message>
-    <message>
-        <source>No answer from %1 has arrived.</source>
-        <translation>尚未收到 %1 的答复。</translation>
     </message>
     <message>
         <source>%1 cannot see whether it arrives.</source>
@@ -17849,8 +17824,20 @@ index %1 and term %2</source>
         <translation>仅从消息得知</translation>
     </message>
     <message>
-        <source>A mark inside a node is something that it knows.</source>
-        <translation>节点内的标记都是它自己知道的。</translation>
+        <source>Vote, received</source>
+        <translation>选票，已收到</translation>
+    </message>
+    <message>
+        <source>Vote, on its way</source>
+        <translation>选票，在途中</translation>
+    </message>
+    <message>
+        <source>Votes needed</source>
+        <translation>所需票数</translation>
+    </message>
+    <message>
+        <source>Denial</source>
+        <translation>拒绝</translation>
     </message>
 </context>
 <context>
@@ -23109,6 +23096,381 @@ since %2</source>
     <message>
         <source>%2 has confirmed to %1 that their logs match up to index %3. The rest is unknown.</source>
         <translation>%2 已向 %1 确认，两者的日志直到索引 %3 都一致。其余部分未知。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Votes</name>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>leader: its heartbeats reset the other timers</source>
+        <translation>领导者：它的心跳会重置其他定时器</translation>
+    </message>
+    <message>
+        <source>no timer</source>
+        <translation>没有定时器</translation>
+    </message>
+    <message>
+        <source>timer held</source>
+        <translation>定时器已冻结</translation>
+    </message>
+    <message>
+        <source>Who times out next</source>
+        <translation>谁将先超时</translation>
+    </message>
+    <message>
+        <source>This run does not record its timers.</source>
+        <translation>这次运行没有记录定时器。</translation>
+    </message>
+    <message>
+        <source>Elections are by hand, so no timer runs.</source>
+        <translation>选举由手动发起，所以定时器不运行。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>votes that a candidate has, and needs</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <comment>voters</comment>
+        <translation>旧</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <comment>voters</comment>
+        <translation>新</translation>
+    </message>
+    <message>
+        <source>%1 would vote for %2.</source>
+        <translation>%1 会投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2.</source>
+        <translation>%1 投票给了 %2。</translation>
+    </message>
+    <message>
+        <source>Its reply is not known to have arrived.</source>
+        <translation>就目前所知，回复尚未到达。</translation>
+    </message>
+    <message>
+        <source>Its reply has arrived.</source>
+        <translation>回复已到达。</translation>
+    </message>
+    <message>
+        <source>Its reply was lost.</source>
+        <translation>回复丢失了。</translation>
+    </message>
+    <message>
+        <source>That candidate no longer runs in this term.</source>
+        <translation>该候选者已不再参加本任期的选举。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of the %3 pre-votes that it needs: %4.</source>
+        <translation>%1 需要 %3 张预投票，已得到 %2 张：%4。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of the %3 votes that it needs: %4.</source>
+        <translation>%1 需要 %3 票，已得到 %2 票：%4。</translation>
+    </message>
+    <message>
+        <source>%1 has seen no election yet.</source>
+        <translation>%1 还没有见过选举。</translation>
+    </message>
+    <message>
+        <source>No election yet.</source>
+        <translation>还没有选举。</translation>
+    </message>
+    <message>
+        <source>This run has not revealed an election and its term yet.</source>
+        <translation>这次运行还没有显示任何选举及其任期。</translation>
+    </message>
+    <message>
+        <source>Pre-vote for term %1</source>
+        <translation>任期 %1 的预投票</translation>
+    </message>
+    <message>
+        <source>Each of the terms %1 to %2</source>
+        <translation>任期 %1 至 %2 中的每一个</translation>
+    </message>
+    <message>
+        <source>Term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a term, and what happened in it</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>not asked</source>
+        <translation>未收到请求</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>未答复</translation>
+    </message>
+    <message>
+        <source>denied %1</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>a candidate</comment>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>投给自己</translation>
+    </message>
+    <message>
+        <source>itself or %1</source>
+        <translation>自己或 %1</translation>
+    </message>
+    <message>
+        <source>%1 asked for pre-votes.</source>
+        <translation>%1 请求了预投票。</translation>
+    </message>
+    <message>
+        <source>%1 voted for itself.</source>
+        <translation>%1 投票给了自己。</translation>
+    </message>
+    <message>
+        <source>The request to %1 was lost.</source>
+        <translation>发给 %1 的请求丢失了。</translation>
+    </message>
+    <message>
+        <source>No request has reached %1.</source>
+        <translation>没有请求到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 was asked, and has not answered.</source>
+        <translation>%1 收到了请求，但没有答复。</translation>
+    </message>
+    <message>
+        <source>%1 was paused.</source>
+        <translation>%1 当时已暂停。</translation>
+    </message>
+    <message>
+        <source>%1 was down.</source>
+        <translation>%1 当时已宕机。</translation>
+    </message>
+    <message>
+        <source>What %1 did is not known.</source>
+        <translation>不知道 %1 做了什么。</translation>
+    </message>
+    <message>
+        <source>no known winner</source>
+        <translation>没有已知的胜者</translation>
+    </message>
+    <message>
+        <source>No winner is known.</source>
+        <translation>没有已知的胜者。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1 / %2 票</translation>
+    </message>
+    <message>
+        <source>No candidate has enough votes yet.</source>
+        <translation>还没有候选者得到足够的票。</translation>
+    </message>
+    <message>
+        <source>%1 won</source>
+        <translation>%1 当选</translation>
+    </message>
+    <message>
+        <source>%1 became leader.</source>
+        <translation>%1 成为了领导者。</translation>
+    </message>
+    <message>
+        <source>leaders: %1</source>
+        <translation>领导者：%1</translation>
+    </message>
+    <message>
+        <source>split</source>
+        <translation>选票瓜分</translation>
+    </message>
+    <message>
+        <source>split, %1</source>
+        <comment>2 : 2</comment>
+        <translation>瓜分，%1</translation>
+    </message>
+    <message>
+        <source>The votes went to several candidates, and none has enough.</source>
+        <translation>选票分给了多个候选者，谁都不够。</translation>
+    </message>
+    <message>
+        <source>log is behind</source>
+        <translation>日志落后</translation>
+    </message>
+    <message>
+        <source>Too many voters have a log that is more up to date than the candidate&apos;s.</source>
+        <translation>太多投票者的日志比候选者的更新。</translation>
+    </message>
+    <message>
+        <source>votes lost</source>
+        <translation>选票丢失</translation>
+    </message>
+    <message>
+        <source>Enough nodes voted for one candidate, but their replies were lost.</source>
+        <translation>有足够的节点投给了同一个候选者，但它们的回复丢失了。</translation>
+    </message>
+    <message>
+        <source>votes too late</source>
+        <translation>选票迟到</translation>
+    </message>
+    <message>
+        <source>Enough nodes voted for one candidate, but it did not get their replies in time.</source>
+        <translation>有足够的节点投给了同一个候选者，但它没有及时收到回复。</translation>
+    </message>
+    <message>
+        <source>requests lost</source>
+        <translation>请求丢失</translation>
+    </message>
+    <message>
+        <source>The requests did not reach enough voters.</source>
+        <translation>请求没有到达足够多的投票者。</translation>
+    </message>
+    <message>
+        <source>there is a leader</source>
+        <translation>已有领导者</translation>
+    </message>
+    <message>
+        <source>term is old</source>
+        <translation>任期过旧</translation>
+    </message>
+    <message>
+        <source>Too many voters had already left this term behind.</source>
+        <translation>太多投票者已经越过了这个任期。</translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <translation>票数不足</translation>
+    </message>
+    <message>
+        <source>Too few nodes gave their vote.</source>
+        <translation>投票的节点太少。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its pre-vote.</source>
+        <translation>%1 拒绝给 %2 预投票。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote.</source>
+        <translation>%1 拒绝给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>It had already voted in this term.</source>
+        <translation>它在本任期已经投过票。</translation>
+    </message>
+    <message>
+        <source>Its own log is more up to date.</source>
+        <translation>它自己的日志更新。</translation>
+    </message>
+    <message>
+        <source>The candidate&apos;s term was too low.</source>
+        <translation>候选者的任期太低。</translation>
+    </message>
+    <message>
+        <source>It knew of an active leader.</source>
+        <translation>它知道有活跃的领导者。</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rounds</source>
+        <translation>
+            <numerusform>%n 轮</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n 个任期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 denied one or more of %2.</source>
+        <translation>%1 拒绝了 %2 中的一个或多个。</translation>
+    </message>
+    <message>
+        <source>%1 voted for one of %2.</source>
+        <translation>%1 投给了 %2 中的一个。</translation>
+    </message>
+    <message>
+        <source>A crash undid a vote that it had neither stored nor sent.</source>
+        <translation>一次崩溃抹掉了它既未保存也未发出的一票。</translation>
+    </message>
+    <message>
+        <source>Raft allows only one vote in a term.</source>
+        <translation>Raft 在一个任期内只允许投一票。</translation>
+    </message>
+    <message>
+        <source>For %1: %2.</source>
+        <comment>a candidate, its voters</comment>
+        <translation>投给 %1：%2。</translation>
+    </message>
+    <message>
+        <source>A candidate needs %1.</source>
+        <comment>a number of votes</comment>
+        <translation>候选者需要 %1 票。</translation>
+    </message>
+    <message>
+        <source>Several nodes became leader (%1), but Raft allows only one in a term.</source>
+        <translation>多个节点成为了领导者（%1），但 Raft 在一个任期内只允许一个。</translation>
+    </message>
+    <message>
+        <source>Too many voters knew of an active leader.</source>
+        <translation>太多投票者知道有活跃的领导者。</translation>
+    </message>
+    <message>
+        <source>Who times out next without a heartbeat</source>
+        <translation>若没有心跳，谁将先超时</translation>
+    </message>
+</context>
+<context>
+    <name>ui::VotesView</name>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>One row per node and one column per term. The arrow keys move between cells, and Return goes to that moment.</source>
+        <translation>每个节点一行，每个任期一列。用方向键在单元格之间移动，按回车键跳到那一刻。</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Each node draws a random timeout. A heartbeat, or a vote that it grants, starts its timer again. The first whose bar runs out starts an election.</source>
+        <translation>每个节点随机抽取一个超时时间。收到心跳或投出一票后，它的定时器会重新开始。进度条最先耗尽的节点发起选举。</translation>
+    </message>
+    <message>
+        <source>Election timer of %1: %2</source>
+        <translation>%1 的选举定时器：%2</translation>
+    </message>
+    <message>
+        <source>Ask why</source>
+        <translation>询问原因</translation>
     </message>
 </context>
 <context>
@@ -30341,7 +30703,7 @@ since %2</source>
     </message>
     <message>
         <source>%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4.</source>
-        <translation>%1 能收到 %2 的条目，它们和心跳一样会重置其计时器。%4 个条目中它已有 %3 个。</translation>
+        <translation>%1 能收到 %2 的条目，它们和心跳一样会重置其定时器。%4 个条目中它已有 %3 个。</translation>
     </message>
     <message>
         <source>%1 is in term %2 by now, so it deposes %3 when they are in touch again.</source>
@@ -30699,7 +31061,7 @@ since %2</source>
     <message>
         <source>the change of rules or timers</source>
         <comment>after “after”</comment>
-        <translation>规则或计时器变更</translation>
+        <translation>规则或定时器变更</translation>
     </message>
     <message>
         <source>The leader %1 crashed.</source>
@@ -31067,6 +31429,14 @@ since %2</source>
         <source>for the transfer to %1, which was given up</source>
         <comment>2 s …</comment>
         <translation>用于向 %1 转移领导权，最终放弃</translation>
+    </message>
+    <message>
+        <source>Why has %1 not won its pre-vote?</source>
+        <translation>为什么 %1 没有赢得预投票？</translation>
+    </message>
+    <message>
+        <source>Why has %1 not won term %2?</source>
+        <translation>为什么 %1 还没有赢得任期 %2？</translation>
     </message>
 </context>
 </TS>

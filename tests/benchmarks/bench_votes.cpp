@@ -35,7 +35,7 @@ private Q_SLOTS:
         cluster::LabOptions options;
         options.nodes = static_cast<std::size_t>(nodes);
         options.rules = rulesOf(hasPreVote ? RuleSet::Production : RuleSet::Basic);
-        options.schedule = {{300ms, cluster::command::Inflict{trace::fault::Isolate{NodeId("S2")}}, {}}};
+        options.schedule = {{300ms, cluster::command::Inflict{trace::fault::Partition{"isolate", {{NodeId("S2")}, {NodeId("others")}}}}, {}}};
         cluster::Lab lab(options);
         const Time end = seconds * 1s;
         lab.runUntil(end);

@@ -433,6 +433,7 @@ Picture build(const ClusterState& state, const Look& look)
     addFocusLink(picture, state, scene);
     addWalls(picture);
     addTraffic(picture, state, scene, look);
+    dropArrivedVotes(picture);
     addArrows(picture);
     return picture;
 }

@@ -106,6 +106,20 @@ void addVotes(Picture& picture, const scene::Scene& scene)
     }
 }
 
+void dropArrivedVotes(Picture& picture)
+{
+    std::erase_if(picture.packets, [&picture](const PacketShape& packet) {
+        const auto isItsArrow = [&packet](const VoteShape& vote) {
+            return vote.arrow.kind == scene::VoteArrow::Kind::Received && vote.arrow.voter == packet.from
+                && vote.arrow.candidate == packet.to;
+        };
+        const bool isVote =
+            packet.kind == raft::MessageKind::VoteAccepted || packet.kind == raft::MessageKind::PreVoteAccepted;
+        const bool isInFocus = packet.msg != nullptr || !packet.name.isEmpty();
+        return isVote && packet.fate == Fate::Delivered && !isInFocus && std::ranges::any_of(picture.votes, isItsArrow);
+    });
+}
+
 Text aboutVoteAt(const Picture& picture, QPointF point)
 {
     constexpr double reach = 5;

@@ -47,7 +47,7 @@ struct CellLook {
 CellLook lookOf(const VoteCell& cell, const VoteColumn& column, const Theme& theme)
 {
     using enum VoteCell::Kind;
-    const std::uint64_t term = column.isPre ? 0 : column.last.value();
+    const std::uint64_t term = column.isPre ? 0 : column.first.value();
     const Pen muted{FontRole::Small, theme.color(ColorRole::TextMuted)};
     if (cell.kind == Twice)
         return {theme.color(ColorRole::Alarm), theme.color(ColorRole::Alarm),
@@ -92,7 +92,7 @@ void drawOutcome(QPainter& painter, QRectF room, const VoteColumn& column, const
                                   std::ceil(QFontMetricsF(theme.font(pen.font)).horizontalAdvance(outcome.words)) + 1);
     const double left = room.center().x() - (beforeWords + words) / 2;
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme.termColor(column.last.value()));
+    painter.setBrush(theme.termColor(column.first.value()));
     painter.drawPolygon(crownOn({left + crown.width() / 2 + 1, room.center().y() + crown.height() / 2}, crown));
     write(painter, {left + beforeWords, room.top(), words, room.height()}, outcome.words, pen, theme);
 }
@@ -101,11 +101,9 @@ void drawHeading(QPainter& painter, const QRectF& room, const VoteColumn& column
 {
     const double line = theme.scaled(17);
     const Pen muted{FontRole::Caption, theme.color(ColorRole::TextMuted)};
-    QRectF title(room.left(), room.bottom() - line - theme.scaled(2), room.width(), line);
-    if (!column.remark.isEmpty() && room.height() >= 2 * line) {
-        write(painter, title, column.remark, muted, theme);
-        title.translate(0, -line);
-    }
+    const QRectF title(room.left(), room.bottom() - line - theme.scaled(2), room.width(), line);
+    if (room.height() >= 2 * line)
+        write(painter, title.translated(0, theme.scaled(2) - line), column.remark, muted, theme);
     write(painter, title, column.title,
           column.isPre ? Pen{FontRole::Small, muted.color} : Pen{FontRole::BodyStrong, theme.color(ColorRole::Text)}, theme);
 }

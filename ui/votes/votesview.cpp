@@ -30,11 +30,7 @@ VotesView::VotesView(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_session, &Session::frameChanged, this, &VotesView::onFrame);
     connect(&m_session, &Session::viewpointChanged, this, &VotesView::layOut);
     connect(&m_session, &Session::selectionChanged, this, qOverload<>(&QWidget::update));
-    connect(&m_session, &Session::opened, this, [this] {
-        m_table = {};
-        m_following = true;
-        layOut();
-    });
+    connect(&m_session, &Session::opened, this, &VotesView::layOut);
     connect(m_down, &QScrollBar::valueChanged, this, &VotesView::renewGrid);
     connect(m_across, &QScrollBar::valueChanged, this, [this](int value) {
         m_following = value == m_across->maximum();
@@ -69,6 +65,18 @@ scene::TimerRace VotesView::race() const
     return scene::raceOf(m_session.shownState(), m_session.header(), m_leading->playhead());
 }
 
+bool VotesView::moveTable()
+{
+    // The view may be resized or shown before it hears that another run is open.
+    const bool isOtherRun = m_run.lock() != m_session.trace() || !m_session.isOpen();
+    if (isOtherRun) {
+        m_run = m_session.trace();
+        m_table = {};
+        m_following = true;
+    }
+    return m_table.moveTo(m_session.index(), m_session.shownState()) || isOtherRun;
+}
+
 // Most frames move only the timers.
 void VotesView::onFrame()
 {
@@ -79,7 +87,7 @@ void VotesView::onFrame()
     nodes.reserve(state.nodes.size());
     for (const raft::trace::NodeState& node : state.nodes)
         nodes.push_back({node.id, node.currentTerm, node.role, node.up});
-    const bool hasNewVotes = m_table.moveTo(m_session.index(), state);
+    const bool hasNewVotes = moveTable();
     if (std::exchange(m_nodes, std::move(nodes)) != m_nodes || hasNewVotes)
         layOut();
     else
@@ -90,7 +98,7 @@ void VotesView::layOut()
 {
     if (!isVisible())
         return;
-    m_table.moveTo(m_session.index(), m_session.shownState());
+    moveTable();
     m_geometry = votes::geometryFor(m_session.shownState(), size(), m_themes.theme());
     const auto fit = [](QScrollBar& bar, std::size_t all, std::size_t inView, const QRectF& room) {
         bar.setRange(0, static_cast<int>(all - std::min(all, inView)));
@@ -141,7 +149,7 @@ void VotesView::paintEvent(QPaintEvent* event)
 
 void VotesView::drawOn(QPainter& painter, QSizeF size, const Theme& theme)
 {
-    m_table.moveTo(m_session.index(), m_session.shownState());
+    moveTable();
     votes::drawWhole(painter, size, m_table, m_session.shownState(), race(), theme,
                      m_following ? std::nullopt : std::optional(static_cast<std::size_t>(m_across->value())));
 }

@@ -62,6 +62,7 @@ private:
         friend bool operator==(const Campaigner&, const Campaigner&) = default;
     };
 
+    bool moveTable(); // true if it has changed
     void onFrame();
     void layOut();
     void renewGrid();
@@ -79,6 +80,7 @@ private:
     Session& m_session;
     Session* m_leading;
     ThemeManager& m_themes;
+    std::weak_ptr<const raft::trace::TraceStore> m_run; // of the table
     scene::VoteTable m_table;
     std::vector<Campaigner> m_nodes; // The grid depends on nothing else of the state.
     votes::Geometry m_geometry;

@@ -102,7 +102,8 @@ void LessonController::editNew()
     raft::cluster::LabOptions options;
     options.rules = raft::rulesOf(raft::RuleSet::Basic);
     options.keptEntries = 0;
-    options.seed = 4; // S1 becomes the first leader.
+    options.firstElectionAfter = {};
+    options.seed = 10; // S1 becomes the first leader.
     m_context.document.replace({{std::make_unique<raft::cluster::Lab>(options, monitors())}, [this] {
                                     m_editor->begin({}, m_context.keeper.branches().current());
                                     return m_editor;

@@ -16,7 +16,6 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
-#include <QFile>
 #include <QMainWindow>
 
 #include <algorithm>
@@ -140,10 +139,7 @@ raft::Result<BackgroundWork::Finish> LessonPlayer::prepareToResume(const QJsonOb
     auto lesson = raft::scenario::fromJson(state[u"scenario"].toString().toStdString());
     if (const auto fits = lesson ? checkRunsFromSeed(run) : lesson.error(); !fits)
         return fits.error();
-    // The translations lie beside its file. A built-in lesson keeps them even if a later release has changed it.
-    if (const QString path = state[u"file"][u"path"].toString(); path.startsWith(u':') && QFile::exists(path))
-        lesson->path = path.toStdString();
-    else if (const auto file = fileReferredToBy(state[u"file"]))
+    if (const auto file = fileReferredToBy(state[u"file"])) // The translations lie beside it.
         lesson->path = file->path;
     if (lesson->isPractice
         && state[u"formerQuestions"].toBool(true)) // Release 0.6.0 did not write this member.
@@ -199,6 +195,8 @@ void LessonPlayer::showSpotlight()
 
 QString LessonPlayer::wantedView() const
 {
+    if (!m_teller.isOn())
+        return {};
     return moment() != nullptr && !moment()->view.empty() ? QString::fromStdString(moment()->view) : Activity::wantedView();
 }
 

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/focus.h"
 
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/votemarks.h"
 
 #include <algorithm>
 
@@ -26,9 +27,14 @@ Focus usualFocus(const ClusterState& state)
 {
     if (!state.viewpoint.isEmpty())
         return {Focus::Source::User, {state.viewpoint}};
+    // In a large cluster, only the focus has arrows, and the newest of many rivals seldom has a vote.
+    const auto rankOf = [isLarge = state.nodes.size() > maxNodesWithSeats](const NodeState& node) {
+        const auto votes = std::ranges::count_if(node.votes, &raft::trace::VoteView::isGranted);
+        return std::tuple(isLarge ? node.currentTerm : raft::Term(), isLarge ? votes : 0, node.roleSince);
+    };
     const NodeState* candidate = nullptr;
     for (const NodeState& node : state.nodes) {
-        if (isCampaigning(node) && (candidate == nullptr || node.roleSince > candidate->roleSince))
+        if (isCampaigning(node) && (candidate == nullptr || rankOf(node) > rankOf(*candidate)))
             candidate = &node;
     }
     Focus focus;

@@ -124,15 +124,20 @@ private:
         }
     }
 
-    // The focus on a candidate includes the nodes that have denied it their vote. The arrow of a node that has voted for
-    // another is reason enough.
+    // The focus on a candidate includes the nodes that have denied it their vote. That a node has voted for another can
+    // be seen anyway, so it says that only when it is pointed out.
     [[nodiscard]] std::vector<raft::NodeId> nodesWithNotes() const
     {
         std::vector<raft::NodeId> nodes = m_focus.nodes;
         for (const VoteArrow& arrow : m_scene.arrows) {
-            if (arrow.kind == VoteArrow::Kind::Denied && arrow.denial != raft::trace::Denial::AlreadyVoted
-                && m_focus.has(arrow.candidate) && !m_viewing.isAsking && std::ranges::count(nodes, arrow.voter) == 0)
-                nodes.push_back(arrow.voter);
+            if (arrow.kind != VoteArrow::Kind::Denied)
+                continue;
+            if (arrow.denial != raft::trace::Denial::AlreadyVoted) {
+                if (m_focus.has(arrow.candidate) && !m_viewing.isAsking && std::ranges::count(nodes, arrow.voter) == 0)
+                    nodes.push_back(arrow.voter);
+            } else if (m_focus.source == Focus::Source::Usual && m_focus.has(arrow.voter)) {
+                std::erase(nodes, arrow.voter);
+            }
         }
         return nodes;
     }

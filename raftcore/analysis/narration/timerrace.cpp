@@ -42,7 +42,8 @@ Text obstacleToTimer(const NodeState& node, const ClusterState& state)
 
 TimerRace raceOf(const ClusterState& shown, const raft::trace::Header& header, raft::Time playhead)
 {
-    TimerRace race{.title = RaceTr::tr("Who times out next")};
+    TimerRace race{.title = shown.leader() != nullptr ? RaceTr::tr("Who times out next without a heartbeat")
+                                                      : RaceTr::tr("Who times out next")};
     if (!header.knows(raft::trace::Known::Timers))
         race.notice = RaceTr::tr("This run does not record its timers.");
     else if (shown.electionsByHand)

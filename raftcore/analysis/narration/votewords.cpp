@@ -139,7 +139,7 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
                 VotesTr::tr("%1 became leader.").arg(namesOf(outcome.winners))};
     case TwoLeaders:
         return {VotesTr::tr("leaders: %1").arg(fewNames(outcome.winners, " + ")),
-                VotesTr::tr("%1 all became leader, which violates Election Safety.")
+                VotesTr::tr("Several nodes became leader (%1), but Raft allows only one in a term.")
                     .arg(namesOf(outcome.winners))};
     case Split:
         return {isFolded(column) ? VotesTr::tr("split") : VotesTr::tr("split, %1", "2 : 2").arg(countsOf(tally)),
@@ -157,7 +157,7 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
         return {VotesTr::tr("requests lost"), VotesTr::tr("The requests did not reach enough voters.")};
     case LeaderAlive:
         return {VotesTr::tr("there is a leader"),
-                VotesTr::tr("Too many voters had just heard from a leader.")};
+                VotesTr::tr("Too many voters knew of an active leader.")};
     case OldTerm:
         return {VotesTr::tr("term is old"), VotesTr::tr("Too many voters had already left this term behind.")};
     case TooFewVotes:

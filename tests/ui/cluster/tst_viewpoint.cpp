@@ -276,9 +276,7 @@ private Q_SLOTS:
         for (const NodeId& viewpoint : {candidate, NodeId()}) {
             Views views(lab->trace(), viewpoint);
             const auto answersAt = [&](Time time) {
-                return std::ranges::count_if(views.at(time).node(candidate)->votes, [](const auto& vote) {
-                    return vote.standing != trace::VoteStanding::Unknown;
-                });
+                return std::ssize(views.at(time).seats.at(0).seats.rows.at(0).taken) - 1;
             };
             QCOMPARE(answersAt(asked - 1us), 0);
             QCOMPARE(answersAt(asked + 40ms), 1);

@@ -57,9 +57,9 @@ class VotesWindowTest : public QObject {
         options.rules = rulesOf(RuleSet::Basic);
         options.electionsByHand = true;
         options.jitter = {};
-        options.schedule = {{1ms, command::Kill{NodeId("S5")}, {}},
-                            {1ms, command::Inflict{trace::fault::Cut{NodeId("S1"), NodeId("S3")}}, {}},
-                            {1ms, command::Inflict{trace::fault::Cut{NodeId("S4"), NodeId("S2")}}, {}},
+        options.schedule = {{1ms, command::KillNode{NodeId("S5")}, {}},
+                            {1ms, command::CutLink{NodeId("S1"), NodeId("S3")}, {}},
+                            {1ms, command::CutLink{NodeId("S4"), NodeId("S2")}, {}},
                             {2ms, command::TimeOutNode{NodeId("S1")}, {}},
                             {2ms, command::TimeOutNode{NodeId("S4")}, {}},
                             {100ms, command::TimeOutNode{NodeId("S1")}, {}},
@@ -149,10 +149,10 @@ private Q_SLOTS:
 
     void aLessonChoosesTheView()
     {
-        m_shown->window.openScenario("split-vote", {});
+        m_shown->window.openScenario("02-split-vote", {});
         QTRY_VERIFY(m_shown->window.lessons().playing() != nullptr);
         QTRY_COMPARE(front(), "votes");
-        m_shown->window.openScenario("clean-election", {});
+        m_shown->window.openScenario("01-clean-election", {});
         QTRY_COMPARE(front(), "logs");
     }
 
@@ -165,7 +165,7 @@ private Q_SLOTS:
                 cluster::LabOptions options;
                 options.nodes = nodes;
                 options.rules = rulesOf(RuleSet::Basic);
-                options.schedule = {{300ms, command::Inflict{trace::fault::Isolate{NodeId("S2")}}, {}}};
+                options.schedule = {{300ms, command::Inflict{trace::fault::Partition{"isolate", {{NodeId("S2")}, {NodeId("others")}}}}, {}}};
                 QVERIFY(m_shown->startLab(options, 3s));
                 for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
                     m_shown->resize(size);

@@ -260,7 +260,7 @@ private Q_SLOTS:
             notes << ui::scene::noteOf(node, state);
         QCOMPARE(notes.join(u'|'), "old voter|old voter|old and new voter|new voter|new voter");
         state.nodes[1].configuration = Configuration::ofVoters(joint.outgoing);
-        QVERIFY(ui::scene::noteOf(state.nodes[1], state, true).isEmpty());
+        QVERIFY(ui::scene::noteOf(state.nodes[1], state).isEmpty());
 
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf(joint))), "C_old,new");
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.voters, {}, {}}))), "C_new");

@@ -6,7 +6,7 @@
 #include "raftcore/analysis/narration/timerrace.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/narration/votetable.h"
-#include "raftcore/scenario/director.h"
+#include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/narration/chaosrun.h"
 #include "tests/raftcore/analysis/narration/rawvotes.h"
@@ -144,7 +144,7 @@ void checkColumns(const std::vector<VoteColumn>& columns, const ClusterState& st
         for (Term term = column.first; term <= column.last; term = term.next())
             terms.push_back(term);
     }
-    QVERIFY(std::ranges::equal(terms, std::views::keys(raw.terms)));
+    QVERIFY(std::ranges::equal(terms, raw.terms, {}, {}, [](const auto& each) { return each.first; }));
     std::map<Term, std::size_t> unwon = raw.unwonPreVotes;
     std::erase_if(unwon, [](const auto& each) { return each.second == 0; });
     QVERIFY(preVotes == unwon);
@@ -246,7 +246,7 @@ QStringList linesOf(const IndexedRun& run, const ClusterState& state)
 }
 
 const std::string splitVote = R"(
-    {"do": [{"do": "kill", "node": "S5"}, {"do": "cut", "from": "S1", "to": "S3"}, {"do": "cut", "from": "S4", "to": "S2"},
+    {"do": [{"do": "kill", "node": "S5"}, {"do": "inflict", "fault": {"what": "cut", "from": ["S1"], "to": ["S3"]}}, {"do": "inflict", "fault": {"what": "cut", "from": ["S4"], "to": ["S2"]}},
             {"do": "time-out", "node": "S1"}, {"do": "time-out", "node": "S4"}]},
     {"until": {"after": "50ms"}})";
 
@@ -377,12 +377,12 @@ private Q_SLOTS:
     void lostRepliesAndShortLogsAreNamed()
     {
         IndexedRun lost = played(R"({"do": [{"do": "time-out", "node": "S1"}]},
-            {"until": {"after": "11500us"}, "do": [{"do": "isolate", "node": "S1"}]}, {"until": {"after": "50ms"}})");
+            {"until": {"after": "11500us"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["S1"], ["others"]]}}]}, {"until": {"after": "50ms"}})");
         QCOMPARE(linesOf(lost, lost.last()), QStringList{"1: itself|for S1|for S1|for S1|for S1 = votes lost"});
         IndexedRun behind = played(R"({"do": [{"do": "kill", "node": "S5"}, {"do": "time-out", "node": "S1"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "append", "node": "S1", "entries": ["set x 1"]}]},
             {"until": {"after": "50ms"}, "do": [{"do": "kill", "node": "S1"}]},
-            {"until": {"after": "50ms"}, "do": [{"do": "restart", "node": "S5"}]},
+            {"until": {"after": "50ms"}, "do": [{"do": "start", "node": "S5"}]},
             {"until": {"after": "1ms"}, "do": [{"do": "time-out", "node": "S5"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "time-out", "node": "S5"}]}, {"until": {"after": "50ms"}})");
         QCOMPARE(linesOf(behind, behind.last()).last(), "2: down|denied S5|denied S5|denied S5|itself = log is behind");
@@ -391,7 +391,7 @@ private Q_SLOTS:
     void hundredsOfAlikeTermsAreOneColumn()
     {
         IndexedRun run = played(R"({"do": [{"do": "time-out", "node": "S1"}]},
-            {"until": {"after": "50ms"}, "do": [{"do": "partition", "groups": [["S1", "S2", "S3"], ["S4", "S5"]]}]},
+            {"until": {"after": "50ms"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["S1", "S2", "S3"], ["S4", "S5"]]}}]},
             {"until": {"term": 400}, "within": "200s"})", R"("rules": "basic")");
         const QStringList lines = linesOf(run, run.last());
         QCOMPARE(lines.size(), 3);
@@ -400,7 +400,7 @@ private Q_SLOTS:
 
     void failedPreVotesAreOneColumnAndTakeNoTerm()
     {
-        IndexedRun run = played(R"({"until": {"leaders": 1}}, {"until": {"after": "200ms"}, "do": [{"do": "isolate", "node": "follower"}]},
+        IndexedRun run = played(R"({"until": {"leaders": 1}}, {"until": {"after": "200ms"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["follower-2"], ["others"]]}}]},
             {"until": {"after": "9s"}})", R"("rules": "production")");
         VoteTable table;
         const VoteColumn last = columnsOf(table, run, run.last()).back();
@@ -433,7 +433,7 @@ private Q_SLOTS:
     void anElectionIsTheFocusUntilALeaderServes()
     {
         IndexedRun run = played(R"({"until": {"after": "50ms"}, "do": [{"do": "time-out", "node": "S1"}]},
-            {"until": {"time": "1s"}, "do": [{"do": "isolate", "node": "S5"}]},
+            {"until": {"time": "1s"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["S5"], ["others"]]}}]},
             {"until": {"time": "2s"}, "do": [{"do": "append", "node": "S1", "entries": ["set x 1"]}]},
             {"until": {"time": "3s"}, "do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "50ms"}})",
                                 R"("rules": "basic")");
