@@ -406,6 +406,9 @@ void Fold::on(NodeState& me, const VoteDecided& event)
     VoteView* vote = voteAt(known(event.candidate), me.id, event.term, event.pre, event.granted);
     if (!vote || vote->standing == VoteStanding::Granted)
         return;
+    // Another program's denial may bear the voter's term. Ours bears the one that was asked for.
+    if (event.pre && !std::holds_alternative<why::Unknown>(event.why) && event.term != known(event.candidate)->currentTerm.next())
+        return;
     vote->denial = event.granted ? std::nullopt : std::optional(denialOf(event.why));
     vote->isGranted |= event.granted;
     if (event.granted)

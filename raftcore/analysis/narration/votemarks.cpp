@@ -38,18 +38,20 @@ SeatRow rowOf(const NodeState& candidate, const std::vector<NodeId>& voters, con
     return row;
 }
 
-std::optional<VoteArrow::Kind> kindOf(const VoteView& vote, bool isAsking)
+std::optional<VoteArrow::Kind> kindOf(const VoteView& vote, const ClusterState& state, bool isAsking)
 {
     using enum VoteArrow::Kind;
     if (vote.standing == VoteStanding::Granted)
         return Received;
-    if (isAsking)
-        return vote.standing == VoteStanding::Refused ? std::optional(Denied) : std::nullopt;
+    if (isAsking && vote.standing != VoteStanding::Refused)
+        return std::nullopt;
     if (vote.standing == VoteStanding::GrantedInFlight)
         return Cast;
     if (vote.isGranted)
         return Lost;
-    return vote.denial || vote.standing != VoteStanding::Unknown ? std::optional(Denied) : std::nullopt;
+    // A refusal may answer a request of an earlier term, but the candidate cannot tell that.
+    const bool isDenied = state.viewpoint.isEmpty() ? vote.denial.has_value() : vote.standing == VoteStanding::Refused;
+    return isDenied ? std::optional(Denied) : std::nullopt;
 }
 
 // The vote of a node whose candidate keeps no record of it.
@@ -120,7 +122,7 @@ std::vector<VoteArrow> arrowsOf(const ClusterState& state, const Focus& focus, b
         if (!isCampaigning(node))
             continue;
         for (const VoteView& vote : node.votes) {
-            if (const auto kind = kindOf(vote, isAsking))
+            if (const auto kind = kindOf(vote, state, isAsking))
                 arrows.push_back({vote.voter, node.id, node.currentTerm, *kind, node.role == Role::PreCandidate,
                                   vote.denial.value_or(raft::trace::Denial::Unknown)});
         }
@@ -169,7 +171,8 @@ bool isElectionInFocus(const ClusterState& state, raft::Time playhead, raft::Dur
     const raft::Time fresh = playhead - std::max(stay, state.tuning.electionTimeoutMin);
     const NodeState* own = state.node(state.viewpoint);
     const bool hasLeader = own != nullptr ? own->leader.has_value() : state.leader() != nullptr;
-    if (!hasLeader && (hasCandidate || !state.electionsByHand))
+    const bool hasVoted = own != nullptr && own->votedFor; // A node knows no other's role.
+    if (!hasLeader && (hasCandidate || hasVoted || !state.electionsByHand))
         return true;
     // A leader that serves clients is the news, whatever a stray candidate does.
     if (!state.requests.empty() || (!state.answers.empty() && state.answers.back().answeredAt > fresh))

@@ -6,7 +6,7 @@
 
 #include <QRegularExpression>
 
-// Counts the labels of the picture and the logs by the text that is really drawn. Names, roles, terms and cells are no
+// Counts the labels of the picture and the logs by the text that is really drawn. Names, roles, terms, seats and cells are no
 // labels. The state of a data center counts as its role. So do a node's vote in Break it, and "no majority" below "leader".
 namespace labelcount {
 
@@ -43,6 +43,8 @@ inline QStringList labelsOf(const ui::picture::Picture& picture, const ui::Theme
         if (!node.words.ballot.isEmpty() || !node.words.remark.isEmpty())
             plain.push_back(picture.wordsOf(node));
     }
+    for (const ui::picture::SeatsShape& seats : picture.seats)
+        plain.push_back(seats.room);
     for (const ui::picture::FrameShape& frame : picture.frames)
         plain.push_back(frame.room);
     for (std::size_t i = maxCountedDelays; i < picture.pairs.size(); ++i)

@@ -121,6 +121,7 @@ private Q_SLOTS:
             QSettings().setValue("window/workspace", "learn");
             QSettings().setValue("window/state", state);
             ShownWindow shown(usualSize);
+            shown.dock("votes").close(); // That release did not have it.
             change(shown);
             ShownWindow::settle();
             return app::extrasOfEarlierDefault(shown.window.saveState(app::Panels::layoutVersion),
@@ -160,7 +161,7 @@ private Q_SLOTS:
         int width = 0;
         {
             ShownWindow shown(usualSize);
-            QVERIFY(shown.startLab({}, 1s) && shown.run("view.dock.legend"));
+            QVERIFY(shown.startLab({}, 3s) && shown.run("view.dock.legend")); // The election is long over.
             const QDockWidget& logs = shown.dock("logs");
             width = logs.width() + 100;
             drag(shown, logs.pos() + QPoint(-1, 60), {-100, 0});
@@ -169,7 +170,7 @@ private Q_SLOTS:
             raft::cluster::LabOptions three;
             three.nodes = 3;
             const int height = logs.height();
-            QVERIFY(shown.startLab(three, 1s));
+            QVERIFY(shown.startLab(three, 3s));
             QVERIFY(logs.height() < height);
             QVERIFY(qAbs(logs.widget()->height() - logs.widget()->sizeHint().height()) <= 2);
             QVERIFY(shown.window.close());
