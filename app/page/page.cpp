@@ -5,6 +5,7 @@
 #include "raftcore/teaching/course/course.h"
 #include "raftcore/teaching/page/labels.h"
 #include "raftcore/teaching/page/lesson.h"
+#include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/text/catalog.h"
 
 #include <QCoreApplication>
@@ -77,19 +78,21 @@ std::string document(const std::string& title, Value::Members data, const Option
     const QString firstScript = text("start.js");
     QString script;
     for (const char* name :
-         {"film.js",      "scene.js",    "engine.js",   "placing.js",   "nodewords.js", "centers.js",
-          "cards.js",     "picture.js",  "messages.js", "panels.js",    "logs.js",      "pacing.js",
-          "inspector.js", "commands.js", "storage.js",  "sharing.js",   "exercise.js",  "harm.js",
-          "challenge.js", "position.js", "quiz.js",     "viewpoint.js", "player.js",    "progress.js",
-          "contents.js",  "pages.js"})
+         {"film.js",     "scene.js",    "engine.js",    "placing.js",  "nodewords.js", "centers.js",
+          "cards.js",    "picture.js",  "messages.js",  "panels.js",   "logs.js",      "votemarks.js",
+          "votes.js",    "pacing.js",   "inspector.js", "commands.js", "storage.js",   "sharing.js",
+          "exercise.js", "harm.js",     "challenge.js", "position.js", "quiz.js",      "viewpoint.js",
+          "player.js",   "progress.js", "contents.js",  "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(
             QCryptographicHash::hash(code.toUtf8(), QCryptographicHash::Sha256).toBase64());
     };
-    data.insert(
-        data.end(),
-        {{"labels", raft::page::labels()}, {"language", codeOf(options)}, {"manual", options.manual}});
+    data.insert(data.end(),
+                {{"labels", raft::page::labels()},
+                 {"voteLegend", raft::page::legendOfVotes()},
+                 {"language", codeOf(options)},
+                 {"manual", options.manual}});
     // Without "<", no text can end the element that holds the data, or open a comment in it.
     const QString json = QString::fromStdString(Value::object(data).json()).replace(u'<', u"\\u003c"_s);
     const QString unsupported = PageTr::tr(

@@ -9,7 +9,7 @@
  * A request names its question in `ask`. `event` and `time` are the playhead, and a subject is spread into it.
  * Any reply can be `{error}`.
  *
- *     words                                            the page's labels, the rule sets, and examples of logs
+ *     words                                            the page's labels, the rule sets, and examples of logs and votes
  *     position {logs, fast}                            the answers about a position
  *     demonstration {logs, show, index, term}          the file of a lesson that shows one of them
  *     identify {file}                                  a dropped file's scenario, and a submission's student
@@ -19,11 +19,12 @@
  *     seed}, cluster {nodes, seed, rules}, run {link}
  *     advance {time}, give {command | verb, values},   these change it and return a piece
  *     undo
- *     menu, forms, why {question}, fates, logs, goal   these ask about it
+ *     menu, forms, why {question, about}, fates, logs, these ask about it; `about` is an event
+ *     goal
  *     scene {isTold, highlight, isSlow, hasLogs,       its labels (scene.js)
  *     asksMe}
- *     seeAs {viewpoint, arriving, wayBack, and those   what a node knows, and one of its steps (viewpoint.js)
- *     of scene}, ownStep {viewpoint, which}
+ *     seeAs {viewpoint, arriving, wayBack, columns,    what a node knows, and one of its steps (viewpoint.js)
+ *     and those of scene}, ownStep {viewpoint, which}
  *     decision {packet}, link, save, handIn {student, answers}
  *     playOut                                          runs a challenge to the end of its move, and through its ending
  *     beginQuiz                                        what to say when Ask me is turned on

@@ -10,7 +10,7 @@
  *
  * @typedef {object} FilmNode
  * @property {string} name
- * @property {Track} state CSS classes, status, term, votes, values, role, vote, 1 if its ring is a button,
+ * @property {Track} state CSS classes, status, term, values, role, vote, 1 if its ring is a button,
  *     its note, and what only the viewer knows of it
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
@@ -36,6 +36,12 @@
  *     (0 yes, 1 no, 2 unknown) with its headline and reason, and 1 while elections are by hand
  * @property {Track} cuts the two ends of each cut link
  * @property {Track} violated the index at which a property was violated, or else 0
+ * @property {Track} voteTable the number of columns in Votes, and the notice that stands in for none
+ * @property {Track} voteColumns a column's position, and as JSON its VoteHead, its outcome and each node's VoteCell
+ * @property {Track[]} columns `voteColumns` by position, added by extend()
+ * @property {Track} race title, notice, the time of a full bar, and for each node why it has no bar, or else 0
+ * @property {Track} nextTimeouts the nodes whose timers end first
+ * @property {Track} electionFocus 1 if an election is the focus in slow motion, and 1 if it is at speed
  * @property {Track} cards those parts of a Scene, as JSON. Only a film without an engine has scenes.
  * @property {Track} usual the other parts, for the usual focus
  * @property {Track} captions the nodes that a caption points out, and the parts for that focus; -1 is the usual part
@@ -50,13 +56,13 @@
  *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][],
- *            majorities?: string[][], sheet?: string[][]}} Caption
+ *            majorities?: string[][], sheet?: string[][], view?: string}} Caption
  *     The way to it has the members of each WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
  *            keepsEntry: boolean, lines?: Deviation[]}} Exercise Only a challenge has lines.
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
- *            returnsTo?: number, opensAt?: number, seed?: number,
+ *            returnsTo?: number, opensAt?: number, seed?: number, view?: string,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
  *     A variant that a wrong answer plays returns to that question's caption. Only a practice has a seed.
  * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece
@@ -124,7 +130,8 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], cuts: [],
-    violated: [], cards: [], usual: [], captions: [], sentences: [], steps: [], requests: []};
+    violated: [], cards: [], usual: [], captions: [], sentences: [], steps: [], requests: [], voteTable: [],
+    voteColumns: [], columns: [], race: [], nextTimeouts: [], electionFocus: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -141,8 +148,9 @@ function extend(before, piece) {
     return track;
   };
   for (const name of /** @type {const} */ (["packets", "summary", "cuts", "violated", "cards", "usual", "captions",
-    "sentences", "steps"]))
+    "sentences", "steps", "voteTable", "voteColumns", "race", "nextTimeouts", "electionFocus"]))
     append(film[name], piece[name]);
+  for (const row of piece.voteColumns) (film.columns[row[1]] || (film.columns[row[1]] = [])).push(row);
   for (const row of piece.requests) film.requests.push(row);
   film.open = append([], piece.open);
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];

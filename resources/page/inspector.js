@@ -16,7 +16,7 @@ function factList(facts) {
  * @param {FilmNode} node
  */
 function nodeFacts({film, frame}, node) {
-  const [, , term, , values, role] = rowAt(node.state, frame);
+  const [, , term, values, role] = rowAt(node.state, frame);
   const [, last, committed] = rowAt(node.log, frame);
   const [vote, applied, ...peers] = rowAt(node.facts, frame);
   const table = html("table", "",

@@ -122,8 +122,6 @@ function drawLogs(view) {
     html("tfoot", "", ...footerRows(view, columns)));
   table.style.setProperty("--columns", String(columns.length));
   table.style.setProperty("--digits", String(Math.max(...heads.map(head => String(head.textContent).length))));
-  panel.style.setProperty("--rows", String(nodes.length));
-  panel.classList.toggle("noted", view.shows("everything"));
   if (table.isEqualNode(panel.firstChild)) return;
   const followsEnd = panel.scrollLeft + panel.clientWidth >= panel.scrollWidth - 4;
   panel.replaceChildren(table);

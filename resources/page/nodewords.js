@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-// Draws what stands beside a node: its name and role, its log, its values, and in a challenge its vote.
-/* global CELL, HEAD, NOTE, PITCH, newsAt, rowAt, svg, termClass */
-/* exported drawCell, drawEye, drawLabel, drawNews, filledBy, fittedText, labelOf, widthOfText */
+// Draws what stands beside a node: its name and role, its log, its seats, its values, and in a challenge its vote.
+/* global CELL, HEAD, NOTE, PITCH, drawSeatsInLabel, newsAt, rowAt, svg, termClass, widthOfSeats */
+/* exported drawCell, drawEye, drawLabel, drawNews, filledBy, fittedText, labelOf, leftIn, widthOfText */
 "use strict";
 
 /**
@@ -9,7 +9,7 @@
  *     isStruck?: boolean}} Cell
  * @typedef {{kind: string, words: string, width: number, index: number}} LogPiece Its width is in cells.
  * @typedef {{side: string, width: number, name: string, status: string, notes: string[][],
- *            pieces: (LogPiece & {x: number, cell?: Cell})[]}} Label
+ *            pieces: (LogPiece & {x: number, cell?: Cell})[], seats?: Seats}} Label
  *     Its places count from the corner of its room, at scale 1.
  */
 
@@ -112,7 +112,7 @@ function leftIn(label, width) {
  */
 function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, wantsRow) {
   const {film, frame, shows, isAsking, viewpoint} = view;
-  const [look, status, , , values, , vote, , , remark] = rowAt(node.state, frame);
+  const [look, status, , values, , vote, , , remark] = rowAt(node.state, frame);
   const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: []};
   if (look === undefined || hasOnlyNames) return label;
   const isWithheld = !shows("roles") || (isAsking && film.texts[look].endsWith("stranded"));
@@ -135,7 +135,15 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
   // Where it has no line of its own, a follower's vote or a message's age takes the place of the role.
   const ballot = hidesNotes && /^follower|hearsay/.test(film.texts[look]) && notes.find(([name]) => name === "vote");
   const words = shows("roles") || film.texts[look] === "down" ? film.texts[status] : "";
-  return {...label, status: ballot ? ballot[1] : words, pieces, notes: hidesNotes ? [] : notes};
+  // Each row of seats takes one of the two lines of the notes.
+  const seats = hidesNotes || boxes ? undefined : view.scene.seats.find(each => film.nodes[each.candidate] === node);
+  return {...label, status: ballot ? ballot[1] : words, pieces, seats,
+    notes: hidesNotes ? [] : notes.slice(0, 2 - (seats ? seats.rows.length : 0))};
+}
+
+/** @param {Label} label */
+function topOfNotes({pieces}) {
+  return pieces.length > 0 ? HEAD + 4 : 18;
 }
 
 /**
@@ -146,11 +154,11 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, w
  * @returns {Box}
  */
 function filledBy(label, room, type) {
-  const {name, status, pieces, notes} = label;
-  const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14),
+  const {name, status, pieces, notes, seats} = label;
+  const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14), seats ? widthOfSeats(seats) : 0,
     pieces.reduce((sum, each) => sum + each.width * PITCH, 0),
     ...notes.map(([kind, text]) => widthOfText(text, 12.5) + (kind === "remark" ? EYE : 0))));
-  const height = (pieces.length > 0 ? HEAD + 4 : 18) + NOTE * notes.length;
+  const height = topOfNotes(label) + NOTE * (seats ? 2 : notes.length);
   return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type,
     height: Math.min(height * type, room.height)};
 }
@@ -162,7 +170,7 @@ function filledBy(label, room, type) {
  * @param {string} text
  */
 function drawNote(label, line, name, text) {
-  const y = (label.pieces.length > 0 ? HEAD + 4 : 18) + NOTE * (line + 0.5);
+  const y = topOfNotes(label) + NOTE * (line + 0.5) + (label.seats ? NOTE + 1 : 0);
   if (name !== "remark") return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text, 12.5, label.width);
   const width = Math.min(label.width, EYE + widthOfText(text, 12.5));
   const left = leftIn(label, width);
@@ -195,7 +203,8 @@ function drawLabel(label, showsTerms) {
       return cell ? drawCell(cell, {x, y: LOG_MIDDLE}, showsTerms, wide)
         : svg("g", {class: `stretch ${kind}`, transform: `translate(${x} ${LOG_MIDDLE})`},
           svg("rect", {x: -wide / 2, y: -CELL / 2, width: wide, height: CELL, rx: 2}), fittedText({}, words, 12, wide));
-    }), ...notes.map(([kind, text], line) => drawNote(label, line, kind, text)));
+    }), drawSeatsInLabel(label, topOfNotes(label), showsTerms),
+    ...notes.map(([kind, text], line) => drawNote(label, line, kind, text)));
 }
 
 /**

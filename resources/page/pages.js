@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
 /* global COMMANDS, ChallengePanel, Engine, ExercisePanel, Notebook, Opening, Player, addressOf,
-   askAboutLogs, askForStudent, byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps,
-   engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels, lessonOfHarm, lessonOfLogs,
-   notify, page, picture, playFreely, progress, scrubber, setLabel, speedBox, legendOfRoles, switchTheme, unpack */
+   askAboutLogs, askForStudent, byId, closeDialog, connectVotes, copyLink, drawContents, drawLegend, dropClicksOfTaps,
+   engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels, legendOfRoles, legendOfVotes,
+   lessonOfHarm, lessonOfLogs, notify, page, picture, playFreely, progress, scrubber, setLabel, speedBox, switchTheme,
+   unpack */
 /* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
@@ -153,10 +154,11 @@ function pointBelow() {
 
 /** On a phone, a long caption pushes the logs behind the buttons. The picture then shows them instead. */
 function followLogs() {
-  const {bottom, height} = (byId("logs").querySelector("tbody") || byId("logs")).getBoundingClientRect();
+  const front = byId(byId("logs").hidden ? "votes" : "logs"); // A change of the tab must not move the nodes.
+  const {bottom, height} = (front.querySelector("tbody") || front).getBoundingClientRect();
   const buttons = byId("turn").getBoundingClientRect();
   // On a wide screen, the buttons stand beside the logs.
-  const edge = buttons.right > byId("logs").getBoundingClientRect().left ? buttons.top : innerHeight;
+  const edge = buttons.right > front.getBoundingClientRect().left ? buttons.top : innerHeight;
   const areInView = height > 0 && bottom - edge < 8; // A little of the last row may be hidden.
   if (areInView === picture.areLogsInView) return;
   picture.areLogsInView = areInView;
@@ -425,6 +427,7 @@ function connectControls() {
   byId("stage").oncontextmenu = event => event.preventDefault();
   byId("logs").onclick = ({target}) => player && target instanceof Element &&
     player.selectElement(target.closest(".entry"));
+  connectVotes(() => player);
   const files = /** @type {HTMLInputElement} */ (byId("file"));
   files.onchange = () => openFile(files.files ? files.files[0] : undefined).then(() => files.value = "");
   addEventListener("dragover", event => engine && event.preventDefault());
@@ -466,7 +469,9 @@ async function speak(code) {
   document.documentElement.lang = code.replace("_", "-");
   if (engine) {
     await engine.speak(page.catalogs[code]);
-    Object.assign(labels, engine.call("words").labels);
+    const words = engine.call("words");
+    Object.assign(labels, words.labels);
+    Object.assign(page.voteLegend, words.voteLegend);
   }
   for (const element of document.querySelectorAll("[data-text]"))
     element.textContent = labels[element.getAttribute("data-text") || ""];
@@ -474,6 +479,7 @@ async function speak(code) {
     setLabel(byId(element.id), labels[element.getAttribute("data-label") || ""]);
   drawLegend();
   byId("legend").prepend(...legendOfRoles());
+  byId("legend").append(...legendOfVotes(page.voteLegend));
 }
 
 async function startPage() {

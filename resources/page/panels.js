@@ -12,7 +12,7 @@ function byId(id) {
 /**
  * What app/page puts into the page: a course or a recording, and perhaps the engine. All three are packed.
  * @type {{course?: string, recording?: string, engine?: string, catalogs: Record<string, string>, language: string,
- *         manual: string, labels: Record<string, string>}}
+ *         manual: string, labels: Record<string, string>, voteLegend: VoteLegend}}
  */
 const page = JSON.parse(byId("data").textContent || "");
 const labels = page.labels;
@@ -82,12 +82,15 @@ function drawSummary({film, frame, shows, isAsking, isSelfPaced, viewpoint}) {
 /**
  * @param {View} view
  * @param {boolean} hasNews for the list of events
+ * @param {string} front the tab; empty for none
  */
-function drawPanels(view, hasNews) {
+function drawPanels(view, hasNews, front) {
   const {film, frame, shows} = view;
-  byId("log-panel").hidden = !shows("logs");
+  byId("log-panel").hidden = !front;
+  byId("log-panel").style.setProperty("--rows", String(film.nodes.filter(({log}) => log[0][0] <= frame).length));
+  byId("log-panel").classList.toggle("noted", shows("everything"));
   byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything") || Boolean(view.isSelfPaced);
-  byId("player").classList.toggle("plain", !shows("logs"));
+  byId("player").classList.toggle("plain", !front);
   drawSummary(view);
   drawLogs(view);
   if (!hasNews) return;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
-/* global RADIUS, byId, drawArrows, drawCenters, drawEye, drawLabel, drawMessages, drawNews, filledBy, html, isPhone,
-   labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass, widthOfText */
+/* global RADIUS, byId, drawArrows, drawBallots, drawCenters, drawEye, drawLabel, drawMessages, drawNews,
+   drawSeatsNearby, filledBy, html, isPhone, labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass,
+   widthOfText */
 /* exported Picture, legendOfRoles */
 "use strict";
 
@@ -121,17 +122,6 @@ function legendOfRoles() {
 }
 
 /**
- * A candidate's votes stand along the lower rim of its disc.
- * @param {string} marks one character for each voter
- */
-function drawVotes(marks) {
-  const step = Math.min(0.5, 6 / marks.length);
-  const angles = [...marks].map((_, i) => (i - (marks.length - 1) / 2) * step);
-  return svg("text", {"class": "votes", "font-size": 24 * step, "x": angles.map(each => 23 * Math.sin(each)).join(" "),
-    "y": angles.map(each => 23 * Math.cos(each)).join(" ")}, marks);
-}
-
-/**
  * An arrow to each node that will hear of the move that is being composed.
  * @param {View} view
  * @param {Place[]} places
@@ -146,7 +136,7 @@ function drawPreview({film, sender, highlight}, places) {
 }
 
 /**
- * A ring around the node that the true rule would have stopped, with a few words across its lower edge.
+ * A few words across the lower edge of the node that the true rule would have stopped.
  * @param {View} view
  * @param {Place[]} places
  * @param {number} stageWidth
@@ -157,8 +147,7 @@ function drawMark({film, mark}, places, stageWidth) {
   const [width, height] = [widthOfText(mark.label, 12) + 10, 17];
   const x = Math.max(width / 2, Math.min(place.x, stageWidth - width / 2));
   const y = place.y + Math.max(place.radius - height / 2, height);
-  return svg("g", {class: "refused"}, svg("circle", {cx: place.x, cy: place.y, r: place.radius + 2}),
-    svg("rect", {x: x - width / 2, y: y - height / 2, width, height, rx: 5}),
+  return svg("g", {class: "refused"}, svg("rect", {x: x - width / 2, y: y - height / 2, width, height, rx: 5}),
     svg("text", {x, y, "font-size": 12}, mark.label));
 }
 
@@ -168,8 +157,8 @@ function drawMark({film, mark}, places, stageWidth) {
  * @param {Place} place
  * @param {Element} label
  */
-function drawNode({film, frame, highlight, selected, shows, isAsking}, node, place, label) {
-  const [look, , term, votes, , , , hasRingButton] = rowAt(node.state, frame);
+function drawNode({film, frame, highlight, selected, shows, isAsking, mark}, node, place, label) {
+  const [look, , term, , , , hasRingButton] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
@@ -177,13 +166,13 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
   const classes = !hasRole ? isHearsay ? "hearsay" : ""
     : isAsking ? film.texts[look].replace(" stranded", "") : film.texts[look];
   const group = svg("g", {transform: `translate(${place.x} ${place.y}) scale(${place.radius / RADIUS})`});
-  if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
-    group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
+  const isMarked = mark && mark.node === node.name;
+  if (isMarked || highlight.includes(node.name) || (selected.node === node.name && !selected.to))
+    group.append(svg("circle", {class: isMarked ? "halo marked" : "halo", r: RADIUS + 9}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
     svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
   if (hasRole) group.append(drawEmblem(classes));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
-  if (shows("votes") && votes) group.append(drawVotes(film.texts[votes]));
   // The term stays readable in a small disc.
   const size = Math.max(23, Math.min(term > 99 ? 30 : 40, 13 * RADIUS / place.radius));
   const words = isHearsay ? `${shows("terms") && term || ""}?` : !shows("terms") ? "" : term < 0 ? "?" : String(term);
@@ -275,7 +264,8 @@ class Picture {
     this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, hasRows));
     const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
       ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender, view.majorities, view.mark,
-      nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
+      scene.arrows, scene.seats, nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)),
+      this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
     const drawn = this.points.map((point, i) =>
@@ -284,13 +274,14 @@ class Picture {
     if (lit) byId("stage").style.setProperty("--light", `${Math.round(lit.x)}px ${Math.round(lit.y)}px`);
     this.taken = [...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type)), ...rooms,
       ...roomsOfCenters(centers.pairs, ring), ...(ring.boxes || []).map(each => ({...each, height: ring.title || 0}))];
+    const seats = drawSeatsNearby(view, this);
     placeNotes(notes, this);
     this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
     const {below, above} = drawCenters(centers, ring);
     this.still.replaceChildren(...below, drawSides(scene, this.points), drawMajorities(view, this.points),
-      drawLinks(view, this.points), ...above, ...drawPreview(view, this.points), ...drawn,
-      drawMark(view, this.points, this.stage.width));
+      drawLinks(view, this.points), ...drawBallots(view, this.points), ...above, ...drawPreview(view, this.points),
+      ...drawn, ...seats, drawMark(view, this.points, this.stage.width));
   }
 
   /**

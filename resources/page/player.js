@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, Viewpoint, asksMe, button, byId, countWhile,
+/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, Viewpoint, VotesPanel, asksMe, button, byId, countWhile,
    decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet, engine, extend, filled, go, hideMenu,
    html, isPhone, labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds,
    sequelOf, showMenu, visit, withoutAnswers */
@@ -64,6 +64,7 @@ class Player {
     this.exercise = undefined;
     this.quiz = new Quiz(this);
     this.viewpoint = new Viewpoint(this);
+    this.votes = new VotesPanel(this);
     /** @type {Set<string>} */
     this.verbs = new Set(engine ? this.ask("forms").forms.map((/** @type {Form} */ form) => form.verb) : []);
   }
@@ -177,6 +178,7 @@ class Player {
    */
   select(subject, opener) {
     this.selected = subject;
+    this.votes.visited.frame = -1;
     this.question = Math.min(this.question, 0);
     hideMenu();
     const challenge = this.challenge();
@@ -639,7 +641,8 @@ class Player {
       const isPractice = Boolean(this.story.seed);
       if (marksFates && !this.animation && !view.isAsking && !isPractice && !view.viewpoint)
         view.fates = this.ask("fates");
-      drawPanels(view, hasNews);
+      this.votes.follow(view);
+      drawPanels(view, hasNews, this.votes.front);
       drawSheet(isAtCaption && caption.sheet || []);
       this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything") ||
@@ -652,9 +655,10 @@ class Player {
       if (isOpen)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
       else if (!byId("why-panel").hidden)
-        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.switchQuestion(each),
-          command => this.give(command));
+        drawAnswer(this.ask("why", {...this.selected, ...this.votes.subject(), question: this.question}),
+          each => this.switchQuestion(each), command => this.give(command));
     }
+    this.votes.draw(view, hasChanged);
     picture.draw(view, hasChanged);
     const now = performance.now();
     const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.

@@ -19,6 +19,8 @@
  * @property {Asked[]} requests
  * @property {{places: number[], sides: Side[]}} partition with the place of each node on the ring
  * @property {{all: Center[], pairs: Pair[]}} centers
+ * @property {Seats[]} seats
+ * @property {VoteArrow[]} arrows
  * @property {[number, string][]} notes of nodes
  * @property {[number, number, string, boolean][]} names of packets: sender, receiver, words, and whether it is lost
  * @property {Strip | null} strip
@@ -27,8 +29,8 @@
  * @property {[number, number[]] | null} counted an index, and the nodes whose copies the leader counts
  */
 
-const CARD_PARTS = ["notices", "requests", "partition", "centers"];
-const FOCUS_PARTS = ["notes", "names", "strip", "logNotes", "marks", "counted"];
+const CARD_PARTS = ["notices", "requests", "partition", "centers", "seats"];
+const FOCUS_PARTS = ["notes", "names", "strip", "logNotes", "marks", "counted", "arrows"];
 const NO_LOG_LABELS = {strip: null, logNotes: [], marks: [], counted: null};
 
 /**
@@ -54,7 +56,7 @@ function labelsOfSelection({film, frame, selected}) {
     return {names: [[node, other], [other, node]].flatMap(([from, to]) =>
       flying.filter(row => row[2] === from && row[3] === to).slice(0, 1).map(nameOf))};
   }
-  const [note, [leader]] = [rowAt(nodes[node].state, frame)[8], rowAt(film.summary, frame)];
+  const [note, [leader]] = [rowAt(nodes[node].state, frame)[7], rowAt(film.summary, frame)];
   const progress = leader < 0 ? [] : rowAt(nodes[leader].facts, frame).slice(2);
   const marks = progress.flatMap((peer, i) =>
     i % 3 === 0 && peer !== leader && [leader, peer].includes(node) ? [progress.slice(i, i + 3)] : []);
@@ -73,7 +75,8 @@ function recordedScene(view) {
     [name, JSON.parse(film.texts[row[i]] || "[]")]));
   const cards = read(CARD_PARTS, rowAt(film.cards, frame));
   const chosen = labelsOfSelection(view);
-  if (chosen) return {...cards, notes: [], names: [], ...NO_LOG_LABELS, ...chosen};
+  if (chosen) return {...cards, ...read(FOCUS_PARTS, rowAt(film.usual, frame)), notes: [],
+    names: [], ...NO_LOG_LABELS, ...chosen};
   const caption = film.captions.slice(countWhile(film.captions, row => row[0] < frame))
     .find(row => row[0] === frame && film.texts[row[1]] === highlight.join());
   const own = step && step[0] === frame ? step.slice(4) : caption ? caption.slice(2) : [];
@@ -93,8 +96,8 @@ function recordedScene(view) {
  * @returns {Scene}
  */
 function withoutAnswers(scene, {shows, isAsking}) {
-  const known = {...scene, ...shows("everything") ? {} : NO_LOG_LABELS, notes: shows("votes") ? scene.notes : [],
-    names: shows("roles") ? scene.names : []};
+  const known = {...scene, ...shows("everything") ? {} : NO_LOG_LABELS,
+    ...shows("votes") ? {} : {notes: [], seats: [], arrows: []}, names: shows("roles") ? scene.names : []};
   if (!isAsking) return known;
   const {partition, centers, logNotes} = known;
   return {...known, counted: null, logNotes: logNotes.filter(([look]) => look === "progress"),

@@ -72,6 +72,7 @@ class Viewpoint {
     const still = !viewpoint ? undefined : !engine ? structuredClone(caption && caption.still)
       : player.ask("seeAs", {...selected, viewpoint, arriving: question && question.packet, isTold: step ? 1 : 0,
         isSlow: Number(isSlow), hasLogs: Number(shows("everything")), asksMe: Number(Boolean(question)),
+        columns: player.votes.columnCount,
         wayBack: question || viewpoint === this.ofLesson || matchMedia("(hover: none)").matches ? "" : labels.wayBack});
     this.still = still && {...still, film: extend(undefined, still.film)};
     this.drawn = {node: viewpoint, at: performance.now()};

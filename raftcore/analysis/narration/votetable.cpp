@@ -86,10 +86,12 @@ public:
         for (; m_passed > 0 && facts[m_passed - 1].event > shown.n; --m_passed)
             pass(facts[m_passed - 1], false, touched);
         renew(touched, m_passed > before);
+        m_unchanged = touched.empty() ? size() : columnsClearOf(touched.begin()->term);
         return isAnew || !touched.empty();
     }
 
     [[nodiscard]] std::size_t size() const { return m_starts.size(); }
+    [[nodiscard]] std::size_t unchangedCount() const { return m_unchanged; }
     [[nodiscard]] bool knowsVotes() const { return m_knowsVotes; }
     [[nodiscard]] const NodeId& viewpoint() const { return m_viewpoint; }
 
@@ -120,6 +122,14 @@ public:
     }
 
 private:
+    // A change in one term can fold or unfold the terms just before it, and so extend the column before those.
+    [[nodiscard]] std::size_t columnsClearOf(Term term) const
+    {
+        const Term near(term.value() - std::min<std::uint64_t>(term.value(), minFoldedTerms));
+        const auto before = std::ranges::lower_bound(m_starts, ColumnKey{near, false}) - m_starts.begin();
+        return before > 0 ? static_cast<std::size_t>(before - 1) : 0;
+    }
+
     void pass(const VoteFact& fact, bool isForward, std::set<ColumnKey>& touched)
     {
         if (!m_viewpoint.isEmpty() && !isSeenFrom(m_viewpoint, fact))
@@ -311,6 +321,7 @@ private:
     bool m_knowsVotes = true;
     bool m_knowsWays = true;  // of the requests and the replies
     std::size_t m_passed = 0; // facts of the index
+    std::size_t m_unchanged = 0;
     std::map<Term, TermVotes> m_terms;
     std::map<Term, PreVotes> m_preVotes;
     std::set<Choice> m_choices;      // of all terms
@@ -330,6 +341,11 @@ bool VoteTable::moveTo(const raft::index::RunIndex& run, const ClusterState& sho
 std::size_t VoteTable::size() const
 {
     return m_impl->size();
+}
+
+std::size_t VoteTable::unchangedCount() const
+{
+    return m_impl->unchangedCount();
 }
 
 VoteColumn VoteTable::column(std::size_t position, const ClusterState& shown) const

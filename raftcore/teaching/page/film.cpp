@@ -8,6 +8,7 @@
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/stepstory.h"
+#include "raftcore/analysis/narration/timerrace.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/why/commitstatus.h"
@@ -31,6 +32,9 @@ namespace {
 
 using Row = std::vector<std::int64_t>;
 
+// In a run that plays faster than slow motion, an election stays the focus this long, so that its outcome can be read.
+constexpr Duration electionStaysAtSpeed{1'500'000};
+
 std::int64_t whole(std::uint64_t number)
 {
     return static_cast<std::int64_t>(number);
@@ -44,10 +48,13 @@ public:
         row.insert(row.begin(), frame - std::exchange(m_frame, frame));
         m_rows.push_back(std::move(row));
     }
-    void set(std::int64_t frame, const Row& value)
+    // Returns whether the value is new.
+    bool set(std::int64_t frame, const Row& value)
     {
-        if (std::exchange(m_last, value) != value)
+        const bool isNew = std::exchange(m_last, value) != value;
+        if (isNew)
             add(frame, value);
+        return isNew;
     }
     [[nodiscard]] bool isSet() const { return m_last.has_value(); }
     Value take() { return std::exchange(m_rows, {}); }
@@ -126,6 +133,7 @@ Value styleOfScene()
                           {"slowestLingering", fraction(ui::slowestLingering)},
                           {"sight", fraction(scene::sight)},
                           {"firstSeenAt", fraction(scene::firstSeenAt)},
+                          {"voteColumnsAtOnce", voteColumnsAtOnce},
                           {"maxLargeMessages", scene::maxLargeMessages},
                           {"maxNodesWithLargeMessages", scene::maxNodesWithLargeMessages}});
 }
@@ -206,7 +214,8 @@ public:
     }
 
     // Only for a camera that has taken nothing.
-    Value takeStill(const trace::ClusterState& known, const ui::scene::Viewing& viewing)
+    Value takeStill(const trace::ClusterState& known, const ui::scene::Viewing& viewing,
+                    const ui::scene::VoteTable& votes, std::size_t maxColumns)
     {
         m_state = known;
         m_shortestAge = ui::scene::shortestAgeOf(viewing);
@@ -233,6 +242,7 @@ public:
         for (const NodeState& node : known.nodes)
             m_nodes[node.id].changedFrom = Index(node.log.lastIndex().value()
                                                  - std::min(node.log.lastIndex().value(), mostShownEntries));
+        shootColumns(votes, votes.size() - std::min(votes.size(), maxColumns));
         shoot();
         return piece(m_now);
     }
@@ -283,7 +293,8 @@ private:
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
-        m_hasCardNews = m_hasCardNews || is.operator()<Requested, Responded, Violated, LogTruncated>();
+        m_hasCardNews =
+            m_hasCardNews || is.operator()<Requested, Responded, Violated, LogTruncated, VoteDecided>();
         m_touched.insert(event.node);
     }
 
@@ -319,7 +330,8 @@ private:
         if (!isLarge || m_overwriteFrame >= 0)
             viewing.news = m_news.at(m_run, m_state, m_now, 0);
         const ui::scene::Scene scene = ui::scene::sceneOf(m_state, viewing);
-        m_hasLabels = !scene.notices.empty() || !scene.nodeNotes.empty() || !scene.logNotes.empty();
+        m_hasLabels = !scene.notices.empty() || !scene.nodeNotes.empty() || !scene.logNotes.empty()
+            || !scene.seats.empty() || !scene.arrows.empty();
         const Row usual = rowOf(labelsOfFocus(scene, m_state));
         m_cards.set(frame(), rowOf(cardsOf(scene, m_state, viewing)));
         m_usual.set(frame(), usual);
@@ -359,6 +371,13 @@ private:
             }
         }
         m_touched.clear();
+        if (m_state.viewpoint.isEmpty()) // A still brings its own columns.
+            followVotes();
+        if (std::exchange(m_hasTimerNews, false) || m_concernsAll)
+            shootRace();
+        m_electionFocus.set(frame(),
+                            {ui::scene::isElectionInFocus(m_state, m_now, {}) ? 1 : 0,
+                             ui::scene::isElectionInFocus(m_state, m_now, electionStaysAtSpeed) ? 1 : 0});
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootCuts();
@@ -372,6 +391,49 @@ private:
         m_times.push_back(m_now.count() - (m_shotAt.empty() ? 0 : m_shotAt.back()));
         m_shotAt.push_back(m_now.count());
         m_events.push_back(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
+    }
+
+    // Only the columns that may have changed are made anew, so a frame's cost does not grow with the run.
+    void followVotes()
+    {
+        if (!m_votes.moveTo(runIndex(), m_state) && !m_concernsAll)
+            return;
+        const bool hasNewRows = std::exchange(m_voteRows, m_state.nodes.size()) != m_state.nodes.size();
+        shootColumns(m_votes, hasNewRows ? 0 : std::min(m_votes.unchangedCount(), m_firstCurrentColumn));
+    }
+
+    void shootColumns(const ui::scene::VoteTable& votes, std::size_t first)
+    {
+        m_voteTable.set(frame(), {whole(votes.size()), textOf(votes.emptyNotice())});
+        m_shownColumns.resize(std::max(m_shownColumns.size(), votes.size()));
+        m_firstCurrentColumn = votes.size();
+        for (std::size_t position = first; position < votes.size(); ++position) {
+            const ui::scene::VoteColumn column = votes.column(position, m_state);
+            if (column.isCurrent)
+                m_firstCurrentColumn = std::min(m_firstCurrentColumn, position);
+            if (column == m_shownColumns[position])
+                continue;
+            m_shownColumns[position] = column;
+            Row row{whole(position)};
+            for (const Value& part : partsOfColumn(column))
+                row.push_back(textOf(part.json()));
+            m_voteColumns.add(frame(), std::move(row));
+        }
+    }
+
+    // The length of a running bar, and the time beside it, follow from the track of its node's timer.
+    void shootRace()
+    {
+        const ui::scene::TimerRace race = ui::scene::raceOf(m_state, m_run.header(), m_now);
+        Row row{textOf(race.title), textOf(race.notice), race.scale.count()};
+        Row next;
+        for (const ui::scene::TimerBar& bar : race.bars) {
+            row.push_back(bar.timer ? 0 : textOf(bar.words));
+            if (bar.isNext)
+                next.push_back(placeOf(bar.node));
+        }
+        m_race.set(frame(), row);
+        m_nextTimeouts.set(frame(), next);
     }
 
     Value piece(Time end)
@@ -402,6 +464,11 @@ private:
                               {"summary", m_summary.take()},
                               {"cuts", m_cuts.take()},
                               {"violated", m_violated.take()},
+                              {"voteTable", m_voteTable.take()},
+                              {"voteColumns", m_voteColumns.take()},
+                              {"race", m_race.take()},
+                              {"nextTimeouts", m_nextTimeouts.take()},
+                              {"electionFocus", m_electionFocus.take()},
                               {"cards", m_cards.take()},
                               {"usual", m_usual.take()},
                               {"captions", m_captions.take()},
@@ -533,23 +600,12 @@ private:
             look = ui::scene::isTakenForLeader(node, m_state) ? "leader hearsay" : "hearsay";
         else if (node.up && (node.paused || lacksMajority))
             look += node.paused ? " paused" : " stranded";
-        std::string votes;
-        if (knows(Known::Votes) && ui::scene::isCampaigning(node)) {
-            votes = "●";
-            for (const trace::VoteView& vote : node.votes) {
-                if (vote.standing == trace::VoteStanding::Granted)
-                    votes.insert(0, "●");
-                else
-                    votes.append(vote.standing == trace::VoteStanding::Refused ? "×" : "○");
-            }
-        }
-        tracks.state.set(
-            frame(),
-            {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
-             textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
-             textOf(label.role), textOf(label.ballot), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
-             m_hasScenes ? textOf(ui::scene::noteOf(node, m_state)) : 0,
-             textOf(label.remark)});
+        tracks.state.set(frame(),
+                         {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
+                          textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
+                          textOf(label.role), textOf(label.ballot),
+                          ui::scene::hasRingButton(m_state, node) ? 1 : 0,
+                          m_hasScenes ? textOf(ui::scene::noteOf(node, m_state)) : 0, textOf(label.remark)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -559,10 +615,11 @@ private:
                          {placeOf(peer.peer), whole(peer.next.value()), whole(peer.match.value())});
         tracks.facts.set(frame(), facts);
         const auto& timer = node.electionTimer;
-        tracks.timer.set(frame(),
-                         timer && node.up && !node.paused && !m_state.electionsByHand
-                             ? Row{(timer->deadline - timer->setAt).count(), timer->setAt.count()}
-                             : Row{0, 0});
+        m_hasTimerNews |=
+            tracks.timer.set(frame(),
+                             timer && node.up && !node.paused && !m_state.electionsByHand
+                                 ? Row{(timer->deadline - timer->setAt).count(), timer->setAt.count()}
+                                 : Row{0, 0});
         const Index durable = knows(Known::Disks) ? node.durableIndex : node.log.lastIndex();
         tracks.log.set(frame(),
                        {whole(node.log.firstIndex().value()), whole(node.log.lastIndex().value()),
@@ -691,6 +748,12 @@ private:
     bool m_hasCardNews = false;
     bool m_hasLabels = false; // in the last scene
     Track m_summary, m_cuts, m_violated, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
+    ui::scene::VoteTable m_votes;
+    std::vector<ui::scene::VoteColumn> m_shownColumns; // the last that the film has at each position
+    std::size_t m_firstCurrentColumn = 0;              // or else their number
+    std::size_t m_voteRows = 0;
+    bool m_hasTimerNews = false;
+    Track m_voteTable, m_voteColumns, m_race, m_nextTimeouts, m_electionFocus;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;
     trace::Event m_stepEvent;          // its first
@@ -721,10 +784,11 @@ const index::RunIndex& Camera::indexOfRun()
 }
 
 Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
-              const ui::scene::Viewing& viewing)
+              const ui::scene::Viewing& viewing, const ui::scene::VoteTable& votes, std::size_t maxColumns)
 {
     return Value::object(
-        {{"film", Camera::Impl(run, Camera::Scenes::Asked, known.t, {}).takeStill(known, viewing)},
+        {{"film",
+          Camera::Impl(run, Camera::Scenes::Asked, known.t, {}).takeStill(known, viewing, votes, maxColumns)},
          {"scene", partsOfScene(known, viewing)}});
 }
 

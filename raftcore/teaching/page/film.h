@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/scenelabels.h"
+#include "raftcore/analysis/narration/votetable.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/teaching/page/value.h"
 #include "raftcore/trace/store.h"
@@ -17,6 +18,7 @@ namespace raft::page {
 
 constexpr std::uint64_t mostPageEvents = 200'000;
 constexpr std::uint64_t mostShownEntries = 500; // of one log, as in resources/page/logs.js
+constexpr std::size_t voteColumnsAtOnce = 24;   // The reader asks for earlier ones.
 
 // The page knows a packet by one number.
 constexpr std::uint64_t packetCopies = 256;
@@ -50,14 +52,16 @@ public:
 
 private:
     friend Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
-                         const ui::scene::Viewing& viewing);
+                         const ui::scene::Viewing& viewing, const ui::scene::VoteTable& votes,
+                         std::size_t maxColumns);
     class Impl;
     std::unique_ptr<Impl> m_impl;
 };
 
-// What one node knows, from scene::stateKnownFrom(): a film of one frame, and its scene.
+// What one node knows, from scene::stateKnownFrom(): a film of one frame, and its scene. It has the last columns
+// of `votes`, which must have been moved to `known`.
 Value stillOf(const trace::TraceStore& run, const trace::ClusterState& known,
-              const ui::scene::Viewing& viewing);
+              const ui::scene::Viewing& viewing, const ui::scene::VoteTable& votes, std::size_t maxColumns);
 
 // A range that is too long is refused, and the error names one that fits.
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

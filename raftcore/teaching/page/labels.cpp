@@ -7,6 +7,7 @@
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/narration/viewpoint.h"
+#include "raftcore/analysis/narration/votetable.h"
 #include "raftcore/cluster/commands/verbs.h"
 
 namespace raft::page {
@@ -66,6 +67,9 @@ Value labels()
         {"violations", PageTr::tr("Violations")},
         {"cluster", PageTr::tr("Cluster")},
         {"logs", PageTr::tr("Logs")},
+        {"votes", PageTr::tr("Votes")},
+        {"voteCorner", ui::scene::VoteTable::cornerWord()},
+        {"milliseconds", translate("ui::text", "%1 ms")},
         {"noLogs", PageTr::tr("This recording does not contain the nodes' logs.")},
         {"events", PageTr::tr("Events")},
         {"legend", PageTr::tr("Legend")},
@@ -263,7 +267,6 @@ Value labels()
         {"wayBack", PageTr::tr("Hold %1 for the truth. Esc returns.").arg("T")},
         {"cover", ui::scene::aboutCover(NodeId("%1"))},
         {"notStarted", PageTr::tr("%1 has not started yet.")},
-        {"knowsInside", PageTr::tr("A mark inside a node is something that it knows.")},
         {"viewerOnly", PageTr::tr("Only you know this")},
         {"hearsay", PageTr::tr("Known only from messages")},
         {"goOn", PageTr::tr("Continue")},

@@ -56,6 +56,7 @@ public:
              {"variant", variant},
              {"variants", variants},
              {"showsValues", showsValues},
+             {"view", firstView()},
              {"captions", captions},
              {"exercise", m_staged.assignment ? exerciseOf(*m_staged.assignment) : Value()}});
     }
@@ -67,6 +68,16 @@ public:
 
 private:
     using Names = std::map<std::string, std::string>;
+
+    // Of Logs and Votes, the one that the lesson names first is in front until a step chooses.
+    [[nodiscard]] std::string firstView() const
+    {
+        for (const std::string& panel : m_lesson.panels.value_or(std::vector<std::string>())) {
+            if (panel == "logs" || panel == "votes")
+                return panel;
+        }
+        return "logs";
+    }
 
     static Values namesOf(const std::vector<NodeId>& nodes)
     {
@@ -167,7 +178,9 @@ private:
         const trace::ClusterState known = ui::scene::stateKnownFrom(
             {moment.seeAs}, trace::History(m_staged.lab->trace()).stateAfter(moment.n), run.header(),
             moment.at);
-        return stillOf(run, known, viewingOf(known, run.header(), moment.at));
+        ui::scene::VoteTable votes;
+        votes.moveTo(m_index, known);
+        return stillOf(run, known, viewingOf(known, run.header(), moment.at), votes, votes.size());
     }
 
     [[nodiscard]] Value captionOf(const scenario::Moment& moment, std::string_view variant) const
@@ -196,6 +209,7 @@ private:
              {"sheet", sheet},
              {"seeAs", moment.seeAs.view()},
              {"still", moment.seeAs.isEmpty() ? Value() : stillAt(moment)},
+             {"view", moment.view},
              {"show", moment.show ? Value(*moment.show) : Value()},
              {"question", question != nullptr ? questionOf(*question, moment.names) : Value()}});
     }

@@ -67,6 +67,8 @@ struct Request {
     [[nodiscard]] ui::Subject subject() const
     {
         const NodeId node(text("node").substr(0, 15));
+        if (const std::uint64_t event = number("about"); event != 0)
+            return ui::EventRef{event};
         if (const std::uint64_t id = number("packet"); id != 0)
             return ui::PacketRef{packetOfNumber(id)};
         if (number("index") != 0)
@@ -106,8 +108,10 @@ public:
     {
         const std::string ask = request.text("ask");
         if (ask == "words")
-            return Value::object(
-                {{"labels", labels()}, {"ruleSets", ruleSets()}, {"examples", examplesOfLogs()}});
+            return Value::object({{"labels", labels()},
+                                  {"voteLegend", legendOfVotes()},
+                                  {"ruleSets", ruleSets()},
+                                  {"examples", examplesOfLogs()}});
         if (ask == "position")
             return answersAbout(request.text("logs"), request.number("fast") != 0);
         if (ask == "endQuiz")
@@ -214,6 +218,7 @@ private:
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
         m_failsByWaiting.reset();
         m_news = {};
+        m_knownVotes = {};
         m_toldStep = {};
         m_quiz.beginRun();
     }
@@ -438,7 +443,9 @@ private:
             ui::scene::stateKnownFrom(from, stateAt(request), events().header(), request.time());
         ui::scene::Viewing viewing = viewingFor(request, known);
         viewing.wayBack = request.text("wayBack");
-        return stillOf(events(), known, viewing);
+        m_knownVotes.moveTo(m_camera->indexOfRun(), known);
+        const auto columns = static_cast<std::size_t>(request.number("columns"));
+        return stillOf(events(), known, viewing, m_knownVotes, std::max(columns, voteColumnsAtOnce));
     }
 
     // The node's step that "which" names: its last event, and its words. It is null if there is none.
@@ -650,6 +657,7 @@ private:
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
     ui::scene::NewsReader m_news;
+    ui::scene::VoteTable m_knownVotes;                             // for See as
     std::pair<std::pair<NodeId, std::uint64_t>, Value> m_toldStep; // The page asks for it in every frame.
     ui::quiz::Quiz m_quiz;
     SlicedSearch m_search;

@@ -126,6 +126,85 @@ Values packetNamesIn(const Scene& scene, const ClusterState& state)
     return names;
 }
 
+Value arrowValue(const ui::scene::VoteArrow& arrow, std::int64_t voter, std::int64_t candidate)
+{
+    constexpr std::array looks{"cast", "received", "missed", "wasted", "denied"}; // by kind
+    return Value::object({{"voter", voter},
+                          {"candidate", candidate},
+                          {"term", arrow.term.value()},
+                          {"look", looks.at(static_cast<std::size_t>(arrow.kind))},
+                          {"isPre", arrow.isPre},
+                          {"about", ui::scene::about(arrow)}});
+}
+
+Values arrowsIn(const Scene& scene, const ClusterState& state)
+{
+    Values arrows;
+    for (const ui::scene::VoteArrow& arrow : scene.arrows) {
+        const std::int64_t voter = positionOf(arrow.voter, state);
+        const std::int64_t candidate = positionOf(arrow.candidate, state);
+        if (voter >= 0 && candidate >= 0)
+            arrows.push_back(arrowValue(arrow, voter, candidate));
+    }
+    return arrows;
+}
+
+Value seatsValue(const ui::scene::Seats& seats, std::int64_t candidate)
+{
+    Values rows;
+    for (const ui::scene::SeatRow& row : seats.rows) {
+        Values taken;
+        for (const NodeId& voter : row.taken)
+            taken.emplace_back(voter.view());
+        rows.push_back(Value::object(
+            {{"title", row.title}, {"needed", row.needed}, {"taken", taken}, {"count", row.count}}));
+    }
+    return Value::object({{"candidate", candidate},
+                          {"term", seats.term.value()},
+                          {"isPre", seats.isPre},
+                          {"isBar", seats.isBar},
+                          {"rows", rows},
+                          {"about", ui::scene::about(seats)}});
+}
+
+Values seatsIn(const Scene& scene, const ClusterState& state)
+{
+    Values all;
+    for (const ui::scene::Seats& seats : scene.seats)
+        all.push_back(seatsValue(seats, positionOf(seats.candidate, state)));
+    return all;
+}
+
+const char* lookOfCell(const ui::scene::VoteCell& cell)
+{
+    using enum ui::scene::VoteCell::Kind;
+    switch (cell.kind) {
+    case Denied:
+        return "denied";
+    case Voted:
+        return cell.isMissed ? "voted missed" : "voted";
+    case Itself:
+        return "itself";
+    case Twice:
+        return "twice";
+    case Unknown:
+    case NotAsked:
+    case Asked:
+    case Paused:
+    case Down:
+        break;
+    }
+    return "silent";
+}
+
+const char* lookOfOutcome(const ui::scene::VoteOutcome& outcome)
+{
+    using Kind = ui::scene::VoteOutcome::Kind;
+    if (outcome.kind == Kind::Won)
+        return "won";
+    return outcome.kind == Kind::TwoLeaders ? "twice" : "unwon";
+}
+
 } // namespace
 
 ui::scene::Viewing viewingOf(const ClusterState& state, const trace::Header& header, Time playhead)
@@ -155,7 +234,8 @@ Value::Members cardsOf(const Scene& scene, const ClusterState& state, const ui::
     return {{"notices", noticesIn(scene)},
             {"requests", requestsIn(scene, state, viewing.playhead - freshSince(viewing))},
             {"partition", partitionIn(scene, state)},
-            {"centers", centersIn(scene, state)}};
+            {"centers", centersIn(scene, state)},
+            {"seats", seatsIn(scene, state)}};
 }
 
 Value::Members labelsOfFocus(const Scene& scene, const ClusterState& state)
@@ -178,7 +258,8 @@ Value::Members labelsOfFocus(const Scene& scene, const ClusterState& state)
             {"strip", scene.strip ? valueOf(*scene.strip) : Value()},
             {"logNotes", logNotes},
             {"marks", marks},
-            {"counted", counted}};
+            {"counted", counted},
+            {"arrows", arrowsIn(scene, state)}};
 }
 
 Value partsOfScene(const ClusterState& state, const ui::scene::Viewing& viewing)
@@ -204,6 +285,31 @@ Value valueOf(const ui::scene::Strip& strip)
                           {"conflict", strip.conflict},
                           {"previous", request.prevLogIndex.value()},
                           {"terms", terms}});
+}
+
+Values partsOfColumn(const ui::scene::VoteColumn& column)
+{
+    const ui::scene::VoteOutcome& outcome = column.outcome;
+    Values parts{Values{column.title, column.remark, column.last.value(), column.isPre, column.isCurrent},
+                 Values{lookOfOutcome(outcome), outcome.words, outcome.about, outcome.event}};
+    for (const ui::scene::VoteCell& cell : column.cells)
+        parts.emplace_back(Values{lookOfCell(cell), cell.words, cell.about, cell.event});
+    return parts;
+}
+
+Value legendOfVotes()
+{
+    using enum ui::scene::VoteArrow::Kind;
+    const NodeId candidate("S1");
+    const NodeId voter("S2");
+    const Term term(1);
+    Values arrows;
+    for (const auto kind : {Received, Cast, Lost, Wasted, Denied})
+        arrows.push_back(arrowValue({voter, candidate, term, kind}, 0, 1));
+    arrows.push_back(arrowValue({voter, candidate, term, Received, true}, 0, 1));
+    const ui::scene::SeatRow row{.needed = 3, .taken = {candidate, voter}};
+    return Value::object({{"arrows", arrows},
+                          {"seats", seatsValue({.candidate = candidate, .term = term, .rows = {row}}, 0)}});
 }
 
 } // namespace raft::page

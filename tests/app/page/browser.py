@@ -39,7 +39,7 @@ history.replaceState(null, "", "#elsewhere");
 addEventListener("hashchange", finish, {once: true});
 location.hash = link"""
 # The page replaces these whenever it draws, so a test must not hold one from one command to the next.
-REDRAWN = "#stage > svg *, #standings *, #node-notes *, #client *, #logs *"
+REDRAWN = "#stage > svg *, #standings *, #node-notes *, #client *, #logs *, #vote-grid *, #race *"
 # The page learns of a new size or scroll position only in the browser's next frame, and then draws the picture again.
 SETTLE = """const done = arguments[0];
 const look = () => [scrollY, stage.offsetWidth, stage.offsetHeight, cluster.innerHTML].join();

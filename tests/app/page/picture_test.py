@@ -33,7 +33,7 @@ const reaches = (disc, {left, right, top, bottom}) => {
 const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom &&
   reaches(a, b) && reaches(b, a);
 const PARTS = `.back, .crown, .label > text, .label :is(.cell, .stretch) > rect:first-child,
-  .center text, .distance text, .message .caption, #stage p, #elections`;
+  .seat > rect, .seats .whole, .center text, .distance text, .message .caption, #stage p, #elections`;
 // Whether a label, with a margin of so many pixels, reaches into what is painted for a side.
 function meetsSide(label, side, margin) {
   const {x, y, width, height} = label.getBoundingClientRect();
@@ -94,7 +94,8 @@ let captions = 0;
 class Pictures(CourseTest):
     def test_a_still_shows_what_its_lesson_is_about(self):
         self.open(self.course, "lesson=02-split-vote&step=3")
-        self.assertEqual(self.each("p.note"), ["S1, S2:\n1 vote; a majority is 3"])
+        self.assertEqual(self.each("#cluster .seat"), ["S1", "", "", "S2", "", ""])
+        self.assertEqual(self.each("#cluster .ballot.cast", "each.dataset.node + each.dataset.to"), ["S3S1", "S4S2"])
         self.assertEqual(self.each(".node:has(.flag) .name"), ["S1", "S2"])
         self.assertEqual(self.each("#legend li:has(.symbol)"),
                          ["Leader", "Candidate", "Follower", "Known only from messages"])
