@@ -7,7 +7,8 @@
 /**
  * @typedef {[string, string, number, boolean, boolean]} VoteHead title, remark, term, whether it is of pre-votes, and
  *     whether a node campaigns in it
- * @typedef {[string, string, string, number]} VoteCell CSS classes, words, description and event; also an outcome
+ * @typedef {[string, string, string, number, number?]} VoteCell CSS classes, words, description and event. An outcome
+ *     is one too, and adds the event that Why explains.
  */
 
 const TABS = ["logs", "votes"];
@@ -22,12 +23,12 @@ const GRID_KEYS = {ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Arr
  * @param {number} column
  * @param {number} row
  */
-function voteCell([look, words, about, event], classes, column, row) {
+function voteCell([look, words, about, event, subject], classes, column, row) {
   const crown = look !== "won" ? "" : svg("svg", {viewBox: "-19 -69 38 24"},
     svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
   const cell = Object.assign(html("td", classes, html("div", look, crown, words)), {title: about, tabIndex: -1});
   cell.setAttribute("aria-label", about);
-  Object.assign(cell.dataset, {column, row, event});
+  Object.assign(cell.dataset, {column, row, event, subject: subject || event});
   return cell;
 }
 
@@ -186,7 +187,7 @@ class VotesPanel {
     player.selected = {};
     player.question = Math.min(player.question, 0);
     player.seekFrame(player.frameOf(event));
-    this.visited = {event, frame: player.frame};
+    this.visited = {event: Number(dataset.subject), frame: player.frame};
     player.takeStep(0);
   }
 

@@ -39,7 +39,8 @@ class Votes(CourseTest):
         return CLI, shutil.copy(CLI, self.folder / "bare/bin")
 
     def lesson(self, steps, program=CLI, **members):
-        scenario = {"scenario": 1, "title": "Votes", "cluster": {"nodes": 3, "seed": 1}, "steps": steps, **members}
+        scenario = {"scenario": 1, "title": "Votes", "cluster": {"nodes": 3, "seed": 1, "rules": "basic"},
+                    "steps": steps, **members}
         (self.folder / "lesson.json").write_text(json.dumps(scenario), encoding="utf-8")
         return self.cli("scenario", "export", "lesson.json", program=program)
 
@@ -49,7 +50,7 @@ class Votes(CourseTest):
         self.find("#votes-tab").click()
 
     def test_cells_and_arrows_agree_with_the_events(self):
-        events = self.record("--for", "6s", "--seed", "3", "--rules", "basic", "--loss", "45%")
+        events = self.record("--for", "6s", "--seed", "3", "--rules", "basic", "--loss", "45%", "--delay", "12ms")
         votes = [each for each in events if each["kind"] == "vote"]
         looks = set()
         # In no order, so that the view is also rewound.
@@ -96,7 +97,7 @@ class Votes(CourseTest):
         self.assertLessEqual({"itself", "voted", "silent", "cast", "received", "missed"}, looks)
 
     def test_a_disruptive_server_takes_one_column(self):
-        self.record("--for", "6s", "--rules", "basic", "--isolate", "follower@500ms")
+        self.record("--for", "6s", "--rules", "basic", "--isolate", "follower-1@500ms")
         self.follow("t=6")
         titles = [title for title, _ in self.script(GRID)]
         self.assertEqual(len(titles), 3)
