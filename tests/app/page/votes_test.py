@@ -96,6 +96,18 @@ class Votes(CourseTest):
                 self.assertEqual(len(self.each(f".node[data-node={candidate}] .seat")), 3)
         self.assertLessEqual({"itself", "voted", "silent", "cast", "received", "missed"}, looks)
 
+    def test_a_film_misses_no_change_of_an_earlier_column(self):
+        self.record("--for", "12s", "--seed", "2", "--loss", "55%", "--delay", "40ms", "--kill", "S2@3s")
+        for time in 4, 8, 11:
+            grids = []
+            for begin in 0, time:  # A film that begins there makes all its columns at once.
+                self.open(self.cli("trace", "export", "run.raftlog", "--format", "html", "--from", f"{begin}s"),
+                          f"t={time}")
+                self.find("#votes-tab").click()
+                grids.append(self.each("#vote-grid :is(td, th)", "each.outerHTML"))
+            self.assertEqual(*grids)
+        self.assertIn("pre-vote", [title for title, _ in self.script(GRID)])
+
     def test_a_disruptive_server_takes_one_column(self):
         self.record("--for", "6s", "--rules", "basic", "--isolate", "follower-1@500ms")
         self.follow("t=6")
