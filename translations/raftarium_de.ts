@@ -7314,10 +7314,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>%1 ist noch nicht gestartet.</translation>
     </message>
     <message>
-        <source>A mark inside a node is something that it knows.</source>
-        <translation>Was in einem Knoten steht, weiß er selbst.</translation>
-    </message>
-    <message>
         <source>Only you know this</source>
         <translation>Das wissen nur Sie</translation>
     </message>
@@ -7341,6 +7337,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Stop %1: %2</source>
         <comment>its number, its title</comment>
         <translation>Station %1: %2</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
     </message>
 </context>
 <context>

@@ -7306,10 +7306,6 @@ The file may have been moved or changed since the import.</source>
         <translation>%1 尚未启动。</translation>
     </message>
     <message>
-        <source>A mark inside a node is something that it knows.</source>
-        <translation>节点内的标记都是它自己知道的。</translation>
-    </message>
-    <message>
         <source>Only you know this</source>
         <translation>只有你知道</translation>
     </message>
@@ -7333,6 +7329,10 @@ The file may have been moved or changed since the import.</source>
         <source>Stop %1: %2</source>
         <comment>its number, its title</comment>
         <translation>第 %1 站：%2</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
     </message>
 </context>
 <context>

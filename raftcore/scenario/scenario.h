@@ -130,6 +130,8 @@ struct Scenario {
     bool isPractice = false; // Its cluster, steps and variants are drawn from its seed (practice.h), and are not written.
     bool hasFormerQuestions = false; // It is a practice as releases up to 0.6.0 drew it. This is not written either.
 
+    // "logs" or "votes", whichever the panels name first. It is in front until a step names a view.
+    std::optional<std::string> firstView() const;
     std::vector<std::string> variantNames() const; // the standard one first
     std::optional<std::size_t> stepThatPlays(std::string_view variant) const; // for a wrong answer to its question
     std::vector<std::string> offeredVariants() const; // without those that an answer plays

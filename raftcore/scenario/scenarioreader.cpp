@@ -520,6 +520,15 @@ bool isTold(const Step& step, std::string_view variant)
     return isIn(step.in, variant) && (!step.caption.empty() || questionOf(step, variant) != nullptr);
 }
 
+std::optional<std::string> Scenario::firstView() const
+{
+    for (const std::string& panel : panels.value_or(std::vector<std::string>{"logs"})) {
+        if (panel == "logs" || panel == "votes")
+            return panel;
+    }
+    return std::nullopt;
+}
+
 std::vector<std::string> Scenario::variantNames() const
 {
     std::vector<std::string> names{std::string(standard)};

@@ -35,7 +35,10 @@ private Q_SLOTS:
         cluster::LabOptions options;
         options.nodes = static_cast<std::size_t>(nodes);
         options.rules = rulesOf(hasPreVote ? RuleSet::Production : RuleSet::Basic);
-        options.schedule = {{300ms, cluster::command::Inflict{trace::fault::Partition{"isolate", {{NodeId("S2")}, {NodeId("others")}}}}, {}}};
+        options.schedule = {{300ms,
+                             cluster::command::Inflict{
+                                 trace::fault::Partition{"isolate", {{NodeId("S2")}, {NodeId("others")}}}},
+                             {}}};
         cluster::Lab lab(options);
         const Time end = seconds * 1s;
         lab.runUntil(end);
@@ -51,12 +54,14 @@ private Q_SLOTS:
         ui::scene::VoteTable table;
         table.moveTo(indexer.index(), states[1]);
         std::size_t frame = 0;
-        QBENCHMARK {
+        QBENCHMARK
+        {
             const trace::ClusterState& state = states.at(frame++ % 2);
             table.moveTo(indexer.index(), state);
             const std::size_t first = table.size() - std::min(table.size(), geometry.columns);
             QPainter painter(&image);
-            ui::votes::drawGrid(painter, ui::votes::gridOf(table, state, geometry, first, 0), state, geometry, theme);
+            ui::votes::drawGrid(painter, ui::votes::gridOf(table, state, geometry, first, 0), state, geometry,
+                                theme);
             ui::votes::drawRace(painter, ui::scene::raceOf(state, header, state.t), geometry, theme);
         }
     }

@@ -45,7 +45,8 @@ void ClusterPainter::drawVote(QPainter& painter, const VoteShape& vote, double r
     if (hasHead) {
         painter.setPen(QPen(color, 1.5, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
         painter.setBrush(arrow.kind == Received ? color : m_theme.color(ColorRole::Canvas));
-        painter.drawPolygon(QPolygonF{{base + across * (head * 0.45), way.end, base - across * (head * 0.45)}});
+        painter.drawPolygon(
+            QPolygonF{{base + across * (head * 0.45), way.end, base - across * (head * 0.45)}});
     } else if (arrow.kind == Denied) {
         painter.setPen(QPen(color, width, Qt::SolidLine, Qt::RoundCap));
         painter.drawLine(way.end - across * (head * 0.5), way.end + across * (head * 0.5));
@@ -81,9 +82,11 @@ void ClusterPainter::drawSeats(QPainter& painter, const SeatsShape& shape, doubl
             write(title, row.title, FontRole::Caption, m_theme.color(ColorRole::TextMuted));
         if (seats.isBar || shape.isSmall) {
             QRectF filled = boxes.front();
-            filled.setWidth(filled.width() * static_cast<double>(row.taken.size()) / static_cast<double>(row.needed));
+            filled.setWidth(filled.width() * static_cast<double>(row.taken.size())
+                            / static_cast<double>(row.needed));
             drawBox(boxes.front(), Qt::transparent, m_theme.color(ColorRole::Canvas));
-            drawBox(filled, Qt::transparent, shape.isSmall && !seats.isPre ? m_theme.termColor(term) : m_theme.termFill(term));
+            drawBox(filled, Qt::transparent,
+                    shape.isSmall && !seats.isPre ? m_theme.termColor(term) : m_theme.termFill(term));
             drawBox(boxes.front(), m_theme.termColor(term), Qt::NoBrush);
             if (!shape.isSmall)
                 write(boxes.front(), row.count, FontRole::SmallStrong, m_theme.color(ColorRole::Text));
@@ -94,7 +97,8 @@ void ClusterPainter::drawSeats(QPainter& painter, const SeatsShape& shape, doubl
                 drawBox(boxes[i], m_theme.color(ColorRole::Outline), m_theme.color(ColorRole::Canvas));
                 continue;
             }
-            drawBox(boxes[i], m_theme.termColor(term), seats.isPre ? m_theme.termFill(term) : m_theme.termColor(term));
+            drawBox(boxes[i], m_theme.termColor(term),
+                    seats.isPre ? m_theme.termFill(term) : m_theme.termColor(term));
             write(boxes[i], text::of(row.taken[i]), FontRole::SmallStrong,
                   seats.isPre ? m_theme.termFillText(term) : m_theme.termText(term));
         }

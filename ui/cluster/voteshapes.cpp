@@ -40,10 +40,13 @@ LinkShape wayOf(const scene::VoteArrow& arrow, const LinkShape& lane, double rad
 SeatsShape layOut(const scene::Seats& seats, const Picture& picture, bool isSmall)
 {
     const double scale = picture.typeScale;
-    const auto widthOf = [scale](const Text& words, FontRole font) { return sizeOfWords(words, font, scale).width(); };
+    const auto widthOf = [scale](const Text& words, FontRole font) {
+        return sizeOfWords(words, font, scale).width();
+    };
     double seatWidth = 0;
     for (const NodeShape& node : seats.isBar ? std::span<const NodeShape>() : picture.nodes)
-        seatWidth = std::max(seatWidth, widthOf(text::of(node.id), FontRole::SmallStrong) + seatPadding * scale);
+        seatWidth =
+            std::max(seatWidth, widthOf(text::of(node.id), FontRole::SmallStrong) + seatPadding * scale);
     seatWidth = std::round(std::min(seatWidth, widestSeat * scale));
     double titleWidth = 0;
     for (const scene::SeatRow& row : seats.rows) {
@@ -58,9 +61,11 @@ SeatsShape layOut(const scene::Seats& seats, const Picture& picture, bool isSmal
         const double top = shape.rows.empty() ? 0 : shape.room.bottom() + gap;
         SeatsShape::Row& placed = shape.rows.emplace_back(SeatsShape::Row{{0, top, titleWidth, height}});
         if (seats.isBar || isSmall)
-            placed.boxes.emplace_back(titleWidth, top, (isSmall ? smallBar.width() : barWidth) * scale, height);
+            placed.boxes.emplace_back(titleWidth, top, (isSmall ? smallBar.width() : barWidth) * scale,
+                                      height);
         for (std::size_t i = 0; !seats.isBar && !isSmall && i < row.needed; ++i)
-            placed.boxes.emplace_back(titleWidth + static_cast<double>(i) * (seatWidth + gap), top, seatWidth, height);
+            placed.boxes.emplace_back(titleWidth + static_cast<double>(i) * (seatWidth + gap), top, seatWidth,
+                                      height);
         shape.room |= QRectF(QPointF(0, top), placed.boxes.back().bottomRight());
     }
     return shape;
@@ -86,7 +91,8 @@ void addVotes(Picture& picture, const scene::Scene& scene)
         const NodeShape* voter = picture.node(arrow.voter);
         const NodeShape* candidate = picture.node(arrow.candidate);
         if (voter != nullptr && candidate != nullptr)
-            picture.votes.push_back({arrow, wayOf(arrow, linkIn(picture, *voter, *candidate), voter->radius)});
+            picture.votes.push_back(
+                {arrow, wayOf(arrow, linkIn(picture, *voter, *candidate), voter->radius)});
     }
     if (scene.seats.empty())
         return;
@@ -97,7 +103,8 @@ void addVotes(Picture& picture, const scene::Scene& scene)
         if (node == nullptr || !picture.isInView(node->center, 0))
             continue;
         SeatsShape shape = layOut(seats, picture, !picture.roles && !scene.focus.has(node->id));
-        const QRectF room = freeRoom(shape.room.size(), wishFor(*node, shape.room.size(), picture), area, taken);
+        const QRectF room =
+            freeRoom(shape.room.size(), wishFor(*node, shape.room.size(), picture), area, taken);
         if (room.isNull())
             continue;
         shape.room = room;
@@ -113,10 +120,11 @@ void dropArrivedVotes(Picture& picture)
             return vote.arrow.kind == scene::VoteArrow::Kind::Received && vote.arrow.voter == packet.from
                 && vote.arrow.candidate == packet.to;
         };
-        const bool isVote =
-            packet.kind == raft::MessageKind::VoteAccepted || packet.kind == raft::MessageKind::PreVoteAccepted;
+        const bool isVote = packet.kind == raft::MessageKind::VoteAccepted
+            || packet.kind == raft::MessageKind::PreVoteAccepted;
         const bool isInFocus = packet.msg != nullptr || !packet.name.isEmpty();
-        return isVote && packet.fate == Fate::Delivered && !isInFocus && std::ranges::any_of(picture.votes, isItsArrow);
+        return isVote && packet.fate == Fate::Delivered && !isInFocus
+            && std::ranges::any_of(picture.votes, isItsArrow);
     });
 }
 
@@ -128,7 +136,8 @@ Text aboutVoteAt(const Picture& picture, QPointF point)
             return scene::about(shape.seats);
     }
     for (const VoteShape& vote : picture.votes) {
-        if (vote.way.distanceTo(point) < reach && !std::holds_alternative<PacketRef>(picture.subjectAt(point)))
+        if (vote.way.distanceTo(point) < reach
+            && !std::holds_alternative<PacketRef>(picture.subjectAt(point)))
             return scene::about(vote.arrow);
     }
     return {};

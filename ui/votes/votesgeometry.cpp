@@ -21,7 +21,7 @@ constexpr double standingBars = 58; // with their names
 constexpr double lowestRow = 18, roomyRow = 26, tallestRow = 44;
 constexpr double barShare = 0.66; // of a row's height
 constexpr double narrowestPitch = 96, widestPitch = 128;
-constexpr double besideName = 76;      // in a cell, as in "denied S5"
+constexpr double besideName = 76;         // in a cell, as in "denied S5"
 constexpr std::size_t rowsBeforeRace = 5; // The race gives way until this many rows have room.
 
 double heightBesideRows(const Theme& theme)
@@ -49,10 +49,12 @@ void fitHeights(Geometry& geometry, const Theme& theme)
         forRows += theme.scaled(tallHeader - lowHeader + panelMargin);
     }
     forRows -= raceHeight;
-    geometry.rowHeight = std::floor(std::clamp(forRows / nodes, theme.scaled(lowestRow), theme.scaled(tallestRow)));
-    geometry.rows = std::min(geometry.nodes, static_cast<std::size_t>(std::max(1.0, forRows / geometry.rowHeight)));
-    const double bottom =
-        geometry.headerHeight + static_cast<double>(geometry.rows) * geometry.rowHeight + geometry.outcomeHeight;
+    geometry.rowHeight =
+        std::floor(std::clamp(forRows / nodes, theme.scaled(lowestRow), theme.scaled(tallestRow)));
+    geometry.rows =
+        std::min(geometry.nodes, static_cast<std::size_t>(std::max(1.0, forRows / geometry.rowHeight)));
+    const double bottom = geometry.headerHeight + static_cast<double>(geometry.rows) * geometry.rowHeight
+        + geometry.outcomeHeight;
     geometry.scrollBar = {0, bottom, geometry.size.width(), theme.size(SizeRole::ScrollBar)};
     if (raceHeight > 0)
         geometry.race = {0, geometry.scrollBar.bottom(), geometry.size.width(), raceHeight};
@@ -62,7 +64,8 @@ void fitHeights(Geometry& geometry, const Theme& theme)
 
 double roomyHeight(std::size_t nodes, const Theme& theme)
 {
-    return heightBesideRows(theme) + theme.scaled(raceTitle + static_cast<double>(nodes) * roomyRow * (1 + barShare));
+    return heightBesideRows(theme)
+        + theme.scaled(raceTitle + static_cast<double>(nodes) * roomyRow * (1 + barShare));
 }
 
 Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme)
@@ -82,7 +85,8 @@ Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const 
     const double narrowest = std::max(theme.scaled(narrowestPitch), name + theme.scaled(besideName));
     const double columns = std::max(1.0, std::floor(width / narrowest));
     geometry.columns = static_cast<std::size_t>(columns);
-    geometry.pitch = std::floor(std::clamp(width / columns, 1.0, std::max(narrowest, theme.scaled(widestPitch))));
+    geometry.pitch =
+        std::floor(std::clamp(width / columns, 1.0, std::max(narrowest, theme.scaled(widestPitch))));
     geometry.scrollBar.setLeft(geometry.labelWidth);
     geometry.scrollBar.setWidth(columns * geometry.pitch);
     return geometry;
@@ -90,8 +94,9 @@ Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const 
 
 QRectF Geometry::cell(std::size_t column, std::size_t row) const
 {
-    return {labelWidth + static_cast<double>(column) * pitch, headerHeight + static_cast<double>(row) * rowHeight,
-            pitch, row < rows ? rowHeight : outcomeHeight};
+    return {labelWidth + static_cast<double>(column) * pitch,
+            headerHeight + static_cast<double>(row) * rowHeight, pitch,
+            row < rows ? rowHeight : outcomeHeight};
 }
 
 QRectF Geometry::wholeColumn(std::size_t column) const

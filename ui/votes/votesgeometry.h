@@ -13,7 +13,7 @@ struct Geometry {
     QSizeF size;
     std::size_t nodes = 0;
     double labelWidth = 0;
-    double pitch = 0; // of the columns
+    double pitch = 0;        // of the columns
     std::size_t columns = 0; // that have room
     double headerHeight = 0;
     double rowHeight = 0;

@@ -50,19 +50,22 @@ CellLook lookOf(const VoteCell& cell, const VoteColumn& column, const Theme& the
     const std::uint64_t term = column.isPre ? 0 : column.first.value();
     const Pen muted{FontRole::Small, theme.color(ColorRole::TextMuted)};
     if (cell.kind == Twice)
-        return {theme.color(ColorRole::Alarm), theme.color(ColorRole::Alarm),
+        return {theme.color(ColorRole::Alarm),
+                theme.color(ColorRole::Alarm),
                 {FontRole::SmallStrong, theme.color(ColorRole::AlarmText)}};
     if (cell.kind == Itself && !column.isPre)
         return {theme.termColor(term), theme.termColor(term), {FontRole::SmallStrong, theme.termText(term)}};
     if (cell.kind == Itself || cell.kind == Voted)
-        return {cell.kind == Itself ? theme.termFill(term) : entryFill(theme, term), theme.termColor(term),
+        return {cell.kind == Itself ? theme.termFill(term) : entryFill(theme, term),
+                theme.termColor(term),
                 {FontRole::SmallStrong, theme.termFillText(term)}};
     if (cell.kind == Denied)
         return {theme.color(ColorRole::Surface), theme.color(ColorRole::Outline), muted};
     return {.words = muted};
 }
 
-void drawCell(QPainter& painter, const QRectF& room, const VoteCell& cell, const VoteColumn& column, const Theme& theme)
+void drawCell(QPainter& painter, const QRectF& room, const VoteCell& cell, const VoteColumn& column,
+              const Theme& theme)
 {
     const CellLook look = lookOf(cell, column, theme);
     const double rim = std::round(room.height() * 0.08);
@@ -77,8 +80,10 @@ void drawOutcome(QPainter& painter, QRectF room, const VoteColumn& column, const
 {
     const VoteOutcome& outcome = column.outcome;
     const bool isQuiet = outcome.kind == VoteOutcome::Kind::Unknown;
-    const ColorRole color = outcome.kind == VoteOutcome::Kind::TwoLeaders ? ColorRole::Alarm : ColorRole::Text;
-    const Pen pen{isQuiet ? FontRole::Small : FontRole::SmallStrong, theme.color(isQuiet ? ColorRole::TextMuted : color)};
+    const ColorRole color =
+        outcome.kind == VoteOutcome::Kind::TwoLeaders ? ColorRole::Alarm : ColorRole::Text;
+    const Pen pen{isQuiet ? FontRole::Small : FontRole::SmallStrong,
+                  theme.color(isQuiet ? ColorRole::TextMuted : color)};
     room.adjust(theme.scaled(2), 0, -theme.scaled(2), 0);
     if (outcome.kind != VoteOutcome::Kind::Won) {
         painter.setFont(theme.font(pen.font));
@@ -88,12 +93,14 @@ void drawOutcome(QPainter& painter, QRectF room, const VoteColumn& column, const
     }
     const QSizeF crown(theme.scaled(14), theme.scaled(10));
     const double beforeWords = crown.width() + theme.scaled(6);
-    const double words = std::min(room.width() - beforeWords,
-                                  std::ceil(QFontMetricsF(theme.font(pen.font)).horizontalAdvance(outcome.words)) + 1);
+    const double words =
+        std::min(room.width() - beforeWords,
+                 std::ceil(QFontMetricsF(theme.font(pen.font)).horizontalAdvance(outcome.words)) + 1);
     const double left = room.center().x() - (beforeWords + words) / 2;
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme.termColor(column.first.value()));
-    painter.drawPolygon(crownOn({left + crown.width() / 2 + 1, room.center().y() + crown.height() / 2}, crown));
+    painter.drawPolygon(
+        crownOn({left + crown.width() / 2 + 1, room.center().y() + crown.height() / 2}, crown));
     write(painter, {left + beforeWords, room.top(), words, room.height()}, outcome.words, pen, theme);
 }
 
@@ -105,20 +112,24 @@ void drawHeading(QPainter& painter, const QRectF& room, const VoteColumn& column
     if (room.height() >= 2 * line)
         write(painter, title.translated(0, theme.scaled(2) - line), column.remark, muted, theme);
     write(painter, title, column.title,
-          column.isPre ? Pen{FontRole::Small, muted.color} : Pen{FontRole::BodyStrong, theme.color(ColorRole::Text)}, theme);
+          column.isPre ? Pen{FontRole::Small, muted.color}
+                       : Pen{FontRole::BodyStrong, theme.color(ColorRole::Text)},
+          theme);
 }
 
 void drawName(QPainter& painter, double top, double height, const raft::NodeId& node, bool isPlain,
               const Geometry& geometry, const Theme& theme)
 {
     const double left = theme.scaled(leftMargin);
-    write(painter, {left, top, geometry.labelWidth - left, height}, text::of(node),
-          {FontRole::BodyStrong, theme.color(isPlain ? ColorRole::TextMuted : ColorRole::Text), Qt::AlignLeft}, theme);
+    write(
+        painter, {left, top, geometry.labelWidth - left, height}, text::of(node),
+        {FontRole::BodyStrong, theme.color(isPlain ? ColorRole::TextMuted : ColorRole::Text), Qt::AlignLeft},
+        theme);
 }
 
 // The faint part shows the whole timeout that the node has drawn, and the strong part what is left of it.
-void drawTimerBar(QPainter& painter, const QRectF& full, const scene::TimerBar& bar, const scene::TimerRace& race,
-                  const Theme& theme)
+void drawTimerBar(QPainter& painter, const QRectF& full, const scene::TimerBar& bar,
+                  const scene::TimerRace& race, const Theme& theme)
 {
     if (!bar.timer)
         return;
@@ -134,7 +145,8 @@ void drawTimerBar(QPainter& painter, const QRectF& full, const scene::TimerBar& 
     painter.setBrush(theme.color(ColorRole::Track, 0.45));
     painter.drawRoundedRect(partFor(whole), corner, corner);
     const std::uint64_t term = bar.term.value();
-    painter.setBrush(bar.isNext ? theme.termColor(term) : mixed(theme.termFill(term), theme.termColor(term), 0.2));
+    painter.setBrush(bar.isNext ? theme.termColor(term)
+                                : mixed(theme.termFill(term), theme.termColor(term), 0.2));
     painter.drawRoundedRect(partFor(std::min(bar.left, whole)), corner, corner);
 }
 
@@ -160,13 +172,14 @@ void drawLyingBar(QPainter& painter, QRectF room, const scene::TimerBar& bar, co
     write(painter, room, bar.words, penFor(bar, Qt::AlignRight, theme), theme);
 }
 
-void drawStandingBar(QPainter& painter, const QRectF& room, const scene::TimerBar& bar, const scene::TimerRace& race,
-                     const Theme& theme)
+void drawStandingBar(QPainter& painter, const QRectF& room, const scene::TimerBar& bar,
+                     const scene::TimerRace& race, const Theme& theme)
 {
     const QRectF name = room.adjusted(0, room.height() - theme.scaled(17), 0, 0);
     const double rim = std::max(room.width() * 0.15, (room.width() - theme.scaled(22)) / 2);
     drawTimerBar(painter, room.adjusted(rim, 0, -rim, -name.height()), bar, race, theme);
-    if (QFontMetricsF(theme.font(FontRole::SmallStrong)).horizontalAdvance(text::of(bar.node)) + 2 < room.width())
+    if (QFontMetricsF(theme.font(FontRole::SmallStrong)).horizontalAdvance(text::of(bar.node)) + 2
+        < room.width())
         write(painter, name, text::of(bar.node), penFor(bar, Qt::AlignCenter, theme), theme);
 }
 
@@ -181,16 +194,19 @@ Grid gridOf(const scene::VoteTable& table, const raft::trace::ClusterState& stat
     return grid;
 }
 
-void drawGrid(QPainter& painter, const Grid& grid, const raft::trace::ClusterState& state, const Geometry& geometry,
-              const Theme& theme)
+void drawGrid(QPainter& painter, const Grid& grid, const raft::trace::ClusterState& state,
+              const Geometry& geometry, const Theme& theme)
 {
     painter.setRenderHint(QPainter::Antialiasing);
     const double left = theme.scaled(leftMargin);
-    write(painter, {left, geometry.headerHeight - theme.scaled(19), geometry.labelWidth - left, theme.scaled(17)},
-          scene::VoteTable::cornerWord(), {FontRole::Small, theme.color(ColorRole::TextMuted), Qt::AlignLeft}, theme);
+    write(painter,
+          {left, geometry.headerHeight - theme.scaled(19), geometry.labelWidth - left, theme.scaled(17)},
+          scene::VoteTable::cornerWord(), {FontRole::Small, theme.color(ColorRole::TextMuted), Qt::AlignLeft},
+          theme);
     for (std::size_t row = 0; row < geometry.rows; ++row) {
         const raft::trace::NodeState& node = state.nodes.at(grid.firstRow + row);
-        drawName(painter, geometry.cell(0, row).top(), geometry.rowHeight, node.id, !node.up, geometry, theme);
+        drawName(painter, geometry.cell(0, row).top(), geometry.rowHeight, node.id, !node.up, geometry,
+                 theme);
     }
     if (!grid.notice.isEmpty()) {
         painter.setFont(theme.font(FontRole::Small));
@@ -219,7 +235,8 @@ void drawRace(QPainter& painter, const scene::TimerRace& race, const Geometry& g
         return;
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF room = geometry.race.adjusted(theme.scaled(leftMargin), 0, -theme.scaled(8), 0);
-    painter.fillRect(QRectF(room.left(), std::round(room.top()), room.width(), 1), theme.color(ColorRole::Border));
+    painter.fillRect(QRectF(room.left(), std::round(room.top()), room.width(), 1),
+                     theme.color(ColorRole::Border));
     const QRectF title(room.topLeft(), QSizeF(room.width(), geometry.raceTitleHeight));
     QString words = race.title;
     // Bars that stand side by side have no room for their times.
@@ -240,8 +257,9 @@ void drawRace(QPainter& painter, const scene::TimerRace& race, const Geometry& g
     }
 }
 
-void drawWhole(QPainter& painter, QSizeF size, const scene::VoteTable& table, const raft::trace::ClusterState& state,
-               const scene::TimerRace& race, const Theme& theme, std::optional<std::size_t> firstColumn)
+void drawWhole(QPainter& painter, QSizeF size, const scene::VoteTable& table,
+               const raft::trace::ClusterState& state, const scene::TimerRace& race, const Theme& theme,
+               std::optional<std::size_t> firstColumn)
 {
     constexpr double shrinkStep = 0.9;
     double share = 1;
@@ -254,8 +272,8 @@ void drawWhole(QPainter& painter, QSizeF size, const scene::VoteTable& table, co
     painter.save();
     painter.fillRect(QRectF(QPointF(), size), theme.color(ColorRole::Surface));
     painter.scale(share, share);
-    drawGrid(painter, gridOf(table, state, geometry, std::min(newest, firstColumn.value_or(newest)), 0), state, geometry,
-             theme);
+    drawGrid(painter, gridOf(table, state, geometry, std::min(newest, firstColumn.value_or(newest)), 0),
+             state, geometry, theme);
     drawRace(painter, race, geometry, theme);
     painter.restore();
 }

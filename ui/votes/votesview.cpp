@@ -47,8 +47,9 @@ void VotesView::followPlayheadOf(Session& leading)
 void VotesView::retranslate()
 {
     setAccessibleName(tr("Votes"));
-    setAccessibleDescription(tr("One row per node and one column per term. The arrow keys move between cells, and "
-                                "Return goes to that moment."));
+    setAccessibleDescription(
+        tr("One row per node and one column per term. The arrow keys move between cells, and "
+           "Return goes to that moment."));
     m_across->setAccessibleName(tr("Terms"));
     m_down->setAccessibleName(tr("Nodes"));
 }
@@ -121,14 +122,16 @@ void VotesView::layOut()
 
 void VotesView::renewGrid()
 {
-    m_grid = votes::gridOf(m_table, m_session.shownState(), m_geometry, static_cast<std::size_t>(m_across->value()),
-                           static_cast<std::size_t>(m_down->value()));
+    m_grid =
+        votes::gridOf(m_table, m_session.shownState(), m_geometry,
+                      static_cast<std::size_t>(m_across->value()), static_cast<std::size_t>(m_down->value()));
     update();
 }
 
 void VotesView::paintEvent(QPaintEvent* event)
 {
-    if (m_geometry.nodes != m_session.shownState().nodes.size()) // The run was closed, or has moved without a frame.
+    if (m_geometry.nodes
+        != m_session.shownState().nodes.size()) // The run was closed, or has moved without a frame.
         layOut();
     const Theme& theme = m_themes.theme();
     QPainter painter(this);
@@ -161,11 +164,12 @@ bool VotesView::event(QEvent* event)
         const auto* help = static_cast<QHelpEvent*>(event);
         const int item = itemAt(help->pos());
         const bool isOnRace = m_geometry.race.contains(help->pos()) && race().notice.isEmpty();
-        QToolTip::showText(help->globalPos(),
-                           isOnRace ? tr("Each node draws a random timeout. A heartbeat, or a vote that it grants, starts "
-                                         "its timer again. The first whose bar runs out starts an election.")
-                                    : itemName(item),
-                           this);
+        QToolTip::showText(
+            help->globalPos(),
+            isOnRace ? tr("Each node draws a random timeout. A heartbeat, or a vote that it grants, starts "
+                          "its timer again. The first whose bar runs out starts an election.")
+                     : itemName(item),
+            this);
         return true;
     }
     if (type == QEvent::FocusIn || type == QEvent::FocusOut) {
@@ -276,7 +280,8 @@ void VotesView::goTo(int item)
         return;
     const Place place = placeOf(item);
     const scene::VoteColumn& column = m_grid.columns[place.column];
-    const std::uint64_t event = place.row < column.cells.size() ? column.cells[place.row].event : column.outcome.event;
+    const std::uint64_t event =
+        place.row < column.cells.size() ? column.cells[place.row].event : column.outcome.event;
     const Subject subject = subjectOf(place);
     m_selectedRow = place.row;
     if (m_leading == &m_session)
@@ -305,7 +310,8 @@ void VotesView::contextMenuEvent(QContextMenuEvent* event)
     selectItem(item);
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Ask why"), this, [this, subject = m_session.selected()] { Q_EMIT whyWanted(subject); });
+    menu->addAction(tr("Ask why"), this,
+                    [this, subject = m_session.selected()] { Q_EMIT whyWanted(subject); });
     menu->popup(event->globalPos());
 }
 
@@ -336,7 +342,8 @@ void VotesView::moveSelection(std::ptrdiff_t columns, std::ptrdiff_t rows)
         bar.setValue(std::clamp(bar.value(), position - bar.pageStep() + 1, position));
     };
     const Place from = placeOf(item);
-    const int column = moved(static_cast<std::size_t>(m_across->value()) + from.column, columns, m_table.size() - 1);
+    const int column =
+        moved(static_cast<std::size_t>(m_across->value()) + from.column, columns, m_table.size() - 1);
     const auto row = static_cast<std::size_t>(moved(from.row, rows, m_geometry.nodes));
     reveal(*m_across, column);
     if (row < m_geometry.nodes)

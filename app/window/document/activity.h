@@ -21,7 +21,8 @@ struct WantedLayout {
     // Learn then has only those panels, at their default places, and Logs gets half of the width.
     bool hidesTheRest = false;
     Timeline timeline = Timeline::Always;
-    bool hasTask = false; // Its controls are in the panel Task.
+    QString view = QStringLiteral("auto"); // in front beside the picture: "auto", "logs" or "votes"
+    bool hasTask = false;                  // Its controls are in the panel Task.
 };
 
 // What the user does with the run. This class itself is a free run. Its subclasses are a lesson, an exercise, the
@@ -33,15 +34,10 @@ public:
     Q_DISABLE_COPY_MOVE(Activity)
 
     [[nodiscard]] virtual WantedLayout wantedLayout() const { return {}; }
-    // Beside the picture: "auto", "logs" or "votes". Of the panels that it wants, the first of those two is in front.
     [[nodiscard]] virtual QString wantedView() const
     {
-        const std::optional<QStringList> panels = wantedLayout().panels;
-        if (!panels)
-            return QStringLiteral("auto");
-        const auto first = std::ranges::find_if(*panels, [](const QString& id) { return id == u"logs" || id == u"votes"; });
-        return first != panels->end() ? *first : QStringLiteral("logs");
-    }
+        return wantedLayout().view;
+    } // A lesson's steps change it.
     virtual void end() { } // Its run is still there.
 
     virtual void followEdit() { } // It is called after each edit, before the next two.

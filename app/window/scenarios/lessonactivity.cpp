@@ -43,7 +43,10 @@ WantedLayout layoutOf(const raft::scenario::Scenario& lesson, WantedLayout::Time
     QStringList panels;
     for (const std::string& id : lesson.panels.value_or(std::vector<std::string>{"logs"}))
         panels << QString::fromStdString(id);
-    return {.isTemporary = true, .panels = panels, .timeline = timeline};
+    return {.isTemporary = true,
+            .panels = panels,
+            .timeline = timeline,
+            .view = QString::fromStdString(lesson.firstView().value_or("logs"))};
 }
 
 QJsonObject referenceTo(const std::string& path)

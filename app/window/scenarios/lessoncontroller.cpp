@@ -534,7 +534,9 @@ void LessonController::arrangePresenter()
         // Logs and Votes share one place.
         const bool isSideView = id == u"logs" || id == u"votes";
         const bool showsVotes = isSideView && m_context.document.activity().wantedView() == u"votes";
-        QDockWidget* dock = m_context.panels.dock(showsVotes ? QStringLiteral("votes") : isSideView ? QStringLiteral("logs") : id);
+        QDockWidget* dock = m_context.panels.dock(showsVotes       ? QStringLiteral("votes")
+                                                      : isSideView ? QStringLiteral("logs")
+                                                                   : id);
         if ((!isSideView || showsVotes || !m_logs.isEmpty()) && std::ranges::count(wanted, dock) == 0)
             wanted.push_back(dock);
     }

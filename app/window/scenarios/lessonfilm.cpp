@@ -80,9 +80,8 @@ void addCaptions(Footage& footage, const raft::scenario::ScenarioPlayer& player,
 void addLogs(Footage& footage, const raft::scenario::Scenario& lesson,
              const std::vector<raft::scenario::Moment>& moments)
 {
-    const std::vector<std::string> panels = lesson.panels.value_or(std::vector<std::string>{"logs"});
-    const auto first = std::ranges::find_if(panels, [](const auto& id) { return id == "logs" || id == "votes"; });
-    if (first == panels.end())
+    const std::optional<std::string> first = lesson.firstView();
+    if (!first)
         return;
     bool hasVotes = false;
     for (ui::exports::FilmCard& card : footage.script.cards) {

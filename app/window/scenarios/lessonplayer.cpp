@@ -197,7 +197,8 @@ QString LessonPlayer::wantedView() const
 {
     if (!m_teller.isOn())
         return {};
-    return moment() != nullptr && !moment()->view.empty() ? QString::fromStdString(moment()->view) : Activity::wantedView();
+    return moment() != nullptr && !moment()->view.empty() ? QString::fromStdString(moment()->view)
+                                                          : Activity::wantedView();
 }
 
 // The way to a caption already has its viewpoint. The student may choose another, until the caption comes.

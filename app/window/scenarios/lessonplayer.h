@@ -74,7 +74,7 @@ private:
     ui::scenarios::Sheet* m_sheet;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
-    QString m_view; // at the last viewChanged()
+    QString m_view;                         // at the last viewChanged()
     std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come
     Lead m_lead = Lead::Lesson;
 };

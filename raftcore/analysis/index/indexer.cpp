@@ -162,7 +162,8 @@ private:
             m_samples.elections.add(m_now, *took);
         m_milestone = m_timeline.apply(event, m_row);
         if (keepsTables() && m_row != noRow)
-            m_votes.take(event, candidacy, m_timeline.m_facts[m_row].configuration, [this] { return votesNeeded(); });
+            m_votes.take(event, candidacy, m_timeline.m_facts[m_row].configuration,
+                         [this] { return votesNeeded(); });
         if (const auto* switched = std::get_if<RuleSwitched>(&event.body))
             setRule(switched->name, switched->on, m_row);
         if (EventClass{event.body.index()}

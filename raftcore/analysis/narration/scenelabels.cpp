@@ -133,7 +133,8 @@ private:
             if (arrow.kind != VoteArrow::Kind::Denied)
                 continue;
             if (arrow.denial != raft::trace::Denial::AlreadyVoted) {
-                if (m_focus.has(arrow.candidate) && !m_viewing.isAsking && std::ranges::count(nodes, arrow.voter) == 0)
+                if (m_focus.has(arrow.candidate) && !m_viewing.isAsking
+                    && std::ranges::count(nodes, arrow.voter) == 0)
                     nodes.push_back(arrow.voter);
             } else if (m_focus.source == Focus::Source::Usual && m_focus.has(arrow.voter)) {
                 std::erase(nodes, arrow.voter);

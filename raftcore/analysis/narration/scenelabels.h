@@ -39,7 +39,7 @@ struct Viewing {
     const raft::trace::Header* header = nullptr; // of the run; the logs have no labels without it
     raft::Duration usualDelay{};                 // between data centers that have no delay of their own
     bool roles = true;                           // the trace knows who is a follower
-    bool votes = true;                           // the trace knows every vote and its way, so a candidate has seats
+    bool votes = true;     // the trace knows every vote and its way, so a candidate has seats
     bool faults = true;    // the trace knows its faults, so a leader without a majority is marked
     bool progress = true;  // the trace knows what a leader knows of its followers
     bool client = false;   // the clients' card is wanted

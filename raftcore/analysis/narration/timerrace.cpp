@@ -63,7 +63,9 @@ TimerRace raceOf(const ClusterState& shown, const raft::trace::Header& header, r
         race.scale = std::max(
             {race.scale, shown.tuningOf(node.id).electionTimeoutMax, bar.timer->deadline - bar.timer->setAt});
     }
-    const auto deadlineOf = [](const TimerBar& bar) { return bar.timer ? bar.timer->deadline : raft::Time::max(); };
+    const auto deadlineOf = [](const TimerBar& bar) {
+        return bar.timer ? bar.timer->deadline : raft::Time::max();
+    };
     const auto first = std::ranges::min_element(race.bars, {}, deadlineOf);
     // A node does not know how the others' timers stand.
     for (TimerBar& bar : race.bars)

@@ -34,7 +34,8 @@ SeatRow rowOf(const NodeState& candidate, const std::vector<NodeId>& voters, con
             && row.taken.size() < row.needed)
             row.taken.push_back(vote.voter);
     }
-    row.count = VoteMarksTr::tr("%1 of %2", "votes that a candidate has, and needs").arg(row.taken.size(), row.needed);
+    row.count = VoteMarksTr::tr("%1 of %2", "votes that a candidate has, and needs")
+                    .arg(row.taken.size(), row.needed);
     return row;
 }
 
@@ -50,7 +51,8 @@ std::optional<VoteArrow::Kind> kindOf(const VoteView& vote, const ClusterState& 
     if (vote.isGranted)
         return Lost;
     // A refusal may answer a request of an earlier term, but the candidate cannot tell that.
-    const bool isDenied = state.viewpoint.isEmpty() ? vote.denial.has_value() : vote.standing == VoteStanding::Refused;
+    const bool isDenied =
+        state.viewpoint.isEmpty() ? vote.denial.has_value() : vote.standing == VoteStanding::Refused;
     return isDenied ? std::optional(Denied) : std::nullopt;
 }
 
@@ -61,7 +63,8 @@ std::optional<VoteArrow::Kind> kindOfOwnVote(const NodeState& voter, const Clust
     if (candidate == nullptr || candidate == &voter || voter.leader || !voter.up)
         return std::nullopt;
     if (voter.id == state.viewpoint) // It cannot know more, and a restart makes it forget even the request.
-        return voter.observed.peer(candidate->id) != nullptr ? std::optional(VoteArrow::Kind::Cast) : std::nullopt;
+        return voter.observed.peer(candidate->id) != nullptr ? std::optional(VoteArrow::Kind::Cast)
+                                                             : std::nullopt;
     if (voter.currentTerm != state.openElection)
         return std::nullopt;
     if (!candidate->up || candidate->role != Role::Candidate || candidate->currentTerm != voter.currentTerm)
@@ -123,7 +126,8 @@ std::vector<VoteArrow> arrowsOf(const ClusterState& state, const Focus& focus, b
             continue;
         for (const VoteView& vote : node.votes) {
             if (const auto kind = kindOf(vote, state, isAsking))
-                arrows.push_back({vote.voter, node.id, node.currentTerm, *kind, node.role == Role::PreCandidate,
+                arrows.push_back({vote.voter, node.id, node.currentTerm, *kind,
+                                  node.role == Role::PreCandidate,
                                   vote.denial.value_or(raft::trace::Denial::Unknown)});
         }
     }
@@ -136,8 +140,9 @@ std::vector<VoteArrow> arrowsOf(const ClusterState& state, const Focus& focus, b
 
 Text about(const VoteArrow& arrow)
 {
-    const Text vote = (arrow.isPre ? VoteMarksTr::tr("%1 would vote for %2.") : VoteMarksTr::tr("%1 voted for %2."))
-                          .arg(text::of(arrow.voter), text::of(arrow.candidate));
+    const Text vote =
+        (arrow.isPre ? VoteMarksTr::tr("%1 would vote for %2.") : VoteMarksTr::tr("%1 voted for %2."))
+            .arg(text::of(arrow.voter), text::of(arrow.candidate));
     switch (arrow.kind) {
     case VoteArrow::Kind::Cast:
         return text::twoSentences(vote, VoteMarksTr::tr("Its reply is not known to have arrived."));
@@ -157,9 +162,10 @@ Text about(const Seats& seats)
 {
     TextList lines;
     for (const SeatRow& row : seats.rows) {
-        const Text has = (seats.isPre ? VoteMarksTr::tr("%1 has %2 of the %3 pre-votes that it needs: %4.")
-                                      : VoteMarksTr::tr("%1 has %2 of the %3 votes that it needs: %4."))
-                             .arg(text::of(seats.candidate), row.taken.size(), row.needed, text::nodes(row.taken));
+        const Text has =
+            (seats.isPre ? VoteMarksTr::tr("%1 has %2 of the %3 pre-votes that it needs: %4.")
+                         : VoteMarksTr::tr("%1 has %2 of the %3 votes that it needs: %4."))
+                .arg(text::of(seats.candidate), row.taken.size(), row.needed, text::nodes(row.taken));
         lines.push_back(row.title.isEmpty() ? has : "(" + row.title + ") " + has);
     }
     return Text::join(lines, "\n");

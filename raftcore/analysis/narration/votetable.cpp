@@ -101,7 +101,8 @@ public:
         VoteColumn column{.first = key.term, .last = key.term, .isPre = !key.isReal};
         if (key.isReal && position + 1 < m_starts.size())
             column.last = std::prev(m_terms.lower_bound(m_starts[position + 1].term))->first;
-        column.count = column.isPre ? m_preVotes.at(key.term).unwon : column.last.value() - key.term.value() + 1;
+        column.count =
+            column.isPre ? m_preVotes.at(key.term).unwon : column.last.value() - key.term.value() + 1;
         column.isCurrent = std::ranges::any_of(shown.nodes, [&](const NodeState& node) {
             return isCampaigning(node) && (node.role == raft::Role::PreCandidate) == column.isPre
                 && (column.isPre ? node.currentTerm.next() : node.currentTerm) == column.last;
@@ -109,14 +110,17 @@ public:
         addHeading(column);
 
         // The cells have each candidate's latest round of pre-votes, and the outcome is that of the very latest.
-        const std::vector<const Round*> rounds =
-            column.isPre ? latestRounds(m_preVotes.at(key.term)) : std::vector{&m_terms.at(column.last).facts};
+        const std::vector<const Round*> rounds = column.isPre ? latestRounds(m_preVotes.at(key.term))
+                                                              : std::vector{&m_terms.at(column.last).facts};
         const VoteTally all = tallyOf(rounds);
         for (const NodeState& node : shown.nodes)
             column.cells.push_back(cellIn(column, node.id, all));
         const VoteTally latest = rounds.size() > 1 ? tallyOf({rounds.back()}) : all;
         const bool isOpen = column.isCurrent && column.first == column.last;
-        column.outcome = {.kind = outcomeOf(latest, isOpen), .winners = latest.winners, .event = latest.decidingEvent, .subject = latest.subject()};
+        column.outcome = {.kind = outcomeOf(latest, isOpen),
+                          .winners = latest.winners,
+                          .event = latest.decidingEvent,
+                          .subject = latest.subject()};
         addWords(column.outcome, latest, column);
         return column;
     }
@@ -148,9 +152,9 @@ private:
         PreVotes& votes = m_preVotes[fact.term];
         std::vector<Round>& rounds = votes.rounds[fact.candidate];
         // A voter sees nothing of a round but its request.
-        const bool begins = fact.kind == (m_viewpoint.isEmpty() || m_viewpoint == fact.candidate
-                                              ? VoteFact::Kind::Began
-                                              : VoteFact::Kind::Asked);
+        const bool begins = fact.kind
+            == (m_viewpoint.isEmpty() || m_viewpoint == fact.candidate ? VoteFact::Kind::Began
+                                                                       : VoteFact::Kind::Asked);
         if (isForward && (rounds.empty() || begins))
             rounds.emplace_back();
         else if (!isWon(rounds.back()))
@@ -169,7 +173,8 @@ private:
     {
         std::vector<const Round*> latest;
         for (const auto& [candidate, rounds] : votes.rounds) {
-            if (const auto found = std::find_if_not(rounds.rbegin(), rounds.rend(), isWon); found != rounds.rend())
+            if (const auto found = std::find_if_not(rounds.rbegin(), rounds.rend(), isWon);
+                found != rounds.rend())
                 latest.push_back(&*found);
         }
         std::ranges::sort(latest, {}, [](const Round* round) { return round->front().event; });
@@ -270,8 +275,8 @@ private:
         if (own == m_terms.end() || own == m_terms.begin() || !m_terms.contains(Term(term + 1)))
             return false;
         const auto& [previousTerm, previous] = *std::prev(own);
-        return previousTerm.next() == own->first && previous.likeness && previous.likeness == own->second.likeness
-            && !hasPreVotes(own->first);
+        return previousTerm.next() == own->first && previous.likeness
+            && previous.likeness == own->second.likeness && !hasPreVotes(own->first);
     }
 
     [[nodiscard]] bool beginsColumn(const ColumnKey& key) const

@@ -58,10 +58,10 @@ struct VoteOutcome {
 struct VoteColumn {
     raft::Term first{}, last{};
     bool isPre = false;
-    std::size_t count = 1;  // of its terms, or of its rounds of pre-votes
-    bool isCurrent = false; // A node campaigns in it.
-    Text title{};           // "3", "2–20", "pre-vote"
-    Text remark{};          // "19 terms"; empty if the count is 1
+    std::size_t count = 1;         // of its terms, or of its rounds of pre-votes
+    bool isCurrent = false;        // A node campaigns in it.
+    Text title{};                  // "3", "2–20", "pre-vote"
+    Text remark{};                 // "19 terms"; empty if the count is 1
     std::vector<VoteCell> cells{}; // in the order of the state's nodes
     VoteOutcome outcome{};
     friend bool operator==(const VoteColumn&, const VoteColumn&) = default;

@@ -103,7 +103,8 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
         note(fact.voter, {fact.candidate, false, fact.denial, fact.event});
         break;
     case Forgotten:
-        std::erase_if(record.answers, [&](const VoteAnswer& each) { return each.candidate == fact.candidate; });
+        std::erase_if(record.answers,
+                      [&](const VoteAnswer& each) { return each.candidate == fact.candidate; });
         record.hasForgotten = true;
         noteSilence(VoteCell::Kind::Down);
         break;
@@ -162,7 +163,9 @@ std::vector<NodeId> VoteTally::deniers(Denial denial) const
 {
     std::vector<NodeId> found;
     for (const auto& [voter, record] : voters) {
-        const auto hasReason = [denial](const VoteAnswer& each) { return !each.isGranted && each.denial == denial; };
+        const auto hasReason = [denial](const VoteAnswer& each) {
+            return !each.isGranted && each.denial == denial;
+        };
         if (std::ranges::any_of(record.answers, hasReason))
             found.push_back(voter);
     }

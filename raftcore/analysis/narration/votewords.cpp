@@ -86,8 +86,9 @@ Text sentenceOf(const NodeId& voter, const VoteAnswer& answer, bool isPre)
             .arg(text::of(voter));
     const Text vote = (isPre ? VotesTr::tr("%1 would vote for %2.") : VotesTr::tr("%1 voted for %2."))
                           .arg(text::of(voter), text::of(answer.candidate));
-    return answer.fate == VoteAnswer::Fate::Lost ? text::twoSentences(vote, VotesTr::tr("Its reply was lost."))
-                                                 : vote;
+    return answer.fate == VoteAnswer::Fate::Lost
+        ? text::twoSentences(vote, VotesTr::tr("Its reply was lost."))
+        : vote;
 }
 
 Text sentenceOfSilence(const VoteCell& cell, const VoterRecord& record)
@@ -142,7 +143,8 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
                 VotesTr::tr("Several nodes became leader (%1), but Raft allows only one in a term.")
                     .arg(namesOf(outcome.winners))};
     case Split:
-        return {isFolded(column) ? VotesTr::tr("split") : VotesTr::tr("split, %1", "2 : 2").arg(countsOf(tally)),
+        return {isFolded(column) ? VotesTr::tr("split")
+                                 : VotesTr::tr("split, %1", "2 : 2").arg(countsOf(tally)),
                 VotesTr::tr("The votes went to several candidates, and none has enough.")};
     case LogBehind:
         return {VotesTr::tr("log is behind"),
@@ -151,15 +153,16 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
         return {VotesTr::tr("votes lost"),
                 VotesTr::tr("Enough nodes voted for one candidate, but their replies were lost.")};
     case VotesLate:
-        return {VotesTr::tr("votes too late"),
-                VotesTr::tr("Enough nodes voted for one candidate, but it did not get their replies in time.")};
+        return {
+            VotesTr::tr("votes too late"),
+            VotesTr::tr("Enough nodes voted for one candidate, but it did not get their replies in time.")};
     case RequestsLost:
         return {VotesTr::tr("requests lost"), VotesTr::tr("The requests did not reach enough voters.")};
     case LeaderAlive:
-        return {VotesTr::tr("there is a leader"),
-                VotesTr::tr("Too many voters knew of an active leader.")};
+        return {VotesTr::tr("there is a leader"), VotesTr::tr("Too many voters knew of an active leader.")};
     case OldTerm:
-        return {VotesTr::tr("term is old"), VotesTr::tr("Too many voters had already left this term behind.")};
+        return {VotesTr::tr("term is old"),
+                VotesTr::tr("Too many voters had already left this term behind.")};
     case TooFewVotes:
         break;
     }
@@ -170,7 +173,8 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
 
 Text denialSentence(const NodeId& voter, const NodeId& candidate, Denial denial, bool isPre)
 {
-    const Text denied = isPre ? VotesTr::tr("%1 denied %2 its pre-vote.") : VotesTr::tr("%1 denied %2 its vote.");
+    const Text denied =
+        isPre ? VotesTr::tr("%1 denied %2 its pre-vote.") : VotesTr::tr("%1 denied %2 its vote.");
     Text reason;
     switch (denial) {
     case Denial::AlreadyVoted:
@@ -220,7 +224,8 @@ void addWords(VoteCell& cell, const NodeId& voter, const VoterRecord& record, co
                                                                  : VotesTr::tr("%1 voted for one of %2."))
                                 .arg(text::of(voter), namesOf(cell.candidates)));
     } else if (record.answers.empty()) {
-        sentences.push_back(sentenceOfSilence(cell, isFolded(column) ? VoterRecord() : record).arg(text::of(voter)));
+        sentences.push_back(
+            sentenceOfSilence(cell, isFolded(column) ? VoterRecord() : record).arg(text::of(voter)));
     } else if (isFolded(column)) { // The terms may differ in everything else.
         sentences.push_back(
             sentenceOf(voter, {cell.candidates.front(), cell.kind != VoteCell::Kind::Denied}, false));
@@ -247,8 +252,8 @@ void addWords(VoteOutcome& outcome, const VoteTally& tally, const VoteColumn& co
     for (const NodeId& candidate : isFolded(column) ? std::vector<NodeId>() : tally.candidates()) {
         const std::vector<NodeId> voters = tally.votersFor(candidate);
         if (!voters.empty() && sentences.size() <= maxCandidatesTold)
-            sentences.push_back(
-                VotesTr::tr("For %1: %2.", "a candidate, its voters").arg(text::of(candidate), namesOf(voters)));
+            sentences.push_back(VotesTr::tr("For %1: %2.", "a candidate, its voters")
+                                    .arg(text::of(candidate), namesOf(voters)));
     }
     if (tally.needed > 0 && !isFolded(column))
         sentences.push_back(VotesTr::tr("A candidate needs %1.", "a number of votes").arg(tally.needed));

@@ -8,12 +8,12 @@
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/stepstory.h"
-#include "raftcore/analysis/narration/timerrace.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/outagewords.h"
 #include "raftcore/teaching/page/sceneparts.h"
+#include "raftcore/teaching/page/votetracks.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
 
@@ -29,41 +29,6 @@ using trace::NodeState;
 using ui::Narrator;
 
 namespace {
-
-using Row = std::vector<std::int64_t>;
-
-// In a run that plays faster than slow motion, an election stays the focus this long, so that its outcome can be read.
-constexpr Duration electionStaysAtSpeed{1'500'000};
-
-std::int64_t whole(std::uint64_t number)
-{
-    return static_cast<std::int64_t>(number);
-}
-
-// Rows that begin with a frame. Small numbers compress better, so it counts from that of the previous row.
-class Track {
-public:
-    void add(std::int64_t frame, Row row)
-    {
-        row.insert(row.begin(), frame - std::exchange(m_frame, frame));
-        m_rows.push_back(std::move(row));
-    }
-    // Returns whether the value is new.
-    bool set(std::int64_t frame, const Row& value)
-    {
-        const bool isNew = std::exchange(m_last, value) != value;
-        if (isNew)
-            add(frame, value);
-        return isNew;
-    }
-    [[nodiscard]] bool isSet() const { return m_last.has_value(); }
-    Value take() { return std::exchange(m_rows, {}); }
-
-private:
-    std::vector<Row> m_rows;
-    std::optional<Row> m_last;
-    std::int64_t m_frame = 0;
-};
 
 const char* shapeOf(MessageKind kind)
 {
@@ -242,7 +207,7 @@ public:
         for (const NodeState& node : known.nodes)
             m_nodes[node.id].changedFrom = Index(node.log.lastIndex().value()
                                                  - std::min(node.log.lastIndex().value(), mostShownEntries));
-        shootColumns(votes, votes.size() - std::min(votes.size(), maxColumns));
+        m_votes.shootColumns(frame(), votes, known, votes.size() - std::min(votes.size(), maxColumns));
         shoot();
         return piece(m_now);
     }
@@ -372,12 +337,10 @@ private:
         }
         m_touched.clear();
         if (m_state.viewpoint.isEmpty()) // A still brings its own columns.
-            followVotes();
+            m_votes.followVotes(frame(), runIndex(), m_state, m_concernsAll);
         if (std::exchange(m_hasTimerNews, false) || m_concernsAll)
-            shootRace();
-        m_electionFocus.set(frame(),
-                            {ui::scene::isElectionInFocus(m_state, m_now, {}) ? 1 : 0,
-                             ui::scene::isElectionInFocus(m_state, m_now, electionStaysAtSpeed) ? 1 : 0});
+            m_votes.shootRace(frame(), m_state, m_run.header(), m_now);
+        m_votes.shootFocus(frame(), m_state, m_now);
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootCuts();
@@ -391,49 +354,6 @@ private:
         m_times.push_back(m_now.count() - (m_shotAt.empty() ? 0 : m_shotAt.back()));
         m_shotAt.push_back(m_now.count());
         m_events.push_back(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
-    }
-
-    // Only the columns that may have changed are made anew, so a frame's cost does not grow with the run.
-    void followVotes()
-    {
-        if (!m_votes.moveTo(runIndex(), m_state) && !m_concernsAll)
-            return;
-        const bool hasNewRows = std::exchange(m_voteRows, m_state.nodes.size()) != m_state.nodes.size();
-        shootColumns(m_votes, hasNewRows ? 0 : std::min(m_votes.unchangedCount(), m_firstCurrentColumn));
-    }
-
-    void shootColumns(const ui::scene::VoteTable& votes, std::size_t first)
-    {
-        m_voteTable.set(frame(), {whole(votes.size()), textOf(votes.emptyNotice())});
-        m_shownColumns.resize(std::max(m_shownColumns.size(), votes.size()));
-        m_firstCurrentColumn = votes.size();
-        for (std::size_t position = first; position < votes.size(); ++position) {
-            const ui::scene::VoteColumn column = votes.column(position, m_state);
-            if (column.isCurrent)
-                m_firstCurrentColumn = std::min(m_firstCurrentColumn, position);
-            if (column == m_shownColumns[position])
-                continue;
-            m_shownColumns[position] = column;
-            Row row{whole(position)};
-            for (const Value& part : partsOfColumn(column))
-                row.push_back(textOf(part.json()));
-            m_voteColumns.add(frame(), std::move(row));
-        }
-    }
-
-    // The length of a running bar, and the time beside it, follow from the track of its node's timer.
-    void shootRace()
-    {
-        const ui::scene::TimerRace race = ui::scene::raceOf(m_state, m_run.header(), m_now);
-        Row row{textOf(race.title), textOf(race.notice), race.scale.count()};
-        Row next;
-        for (const ui::scene::TimerBar& bar : race.bars) {
-            row.push_back(bar.timer ? 0 : textOf(bar.words));
-            if (bar.isNext)
-                next.push_back(placeOf(bar.node));
-        }
-        m_race.set(frame(), row);
-        m_nextTimeouts.set(frame(), next);
     }
 
     Value piece(Time end)
@@ -455,7 +375,7 @@ private:
                                            {"overwrites", tracks.overwrites.take()},
                                            {"commits", tracks.commits.take()}}));
         }
-        return Value::object({{"times", std::exchange(m_times, {})},
+        Value::Members parts({{"times", std::exchange(m_times, {})},
                               {"events", std::exchange(m_events, {})},
                               {"texts", std::exchange(m_texts, {})},
                               {"nodes", nodes},
@@ -464,11 +384,6 @@ private:
                               {"summary", m_summary.take()},
                               {"cuts", m_cuts.take()},
                               {"violated", m_violated.take()},
-                              {"voteTable", m_voteTable.take()},
-                              {"voteColumns", m_voteColumns.take()},
-                              {"race", m_race.take()},
-                              {"nextTimeouts", m_nextTimeouts.take()},
-                              {"electionFocus", m_electionFocus.take()},
                               {"cards", m_cards.take()},
                               {"usual", m_usual.take()},
                               {"captions", m_captions.take()},
@@ -479,6 +394,8 @@ private:
                               {"delay", usualDelay()},
                               {"hasLogs", knows(Known::Logs)},
                               {"end", end}});
+        std::ranges::move(m_votes.take(), std::back_inserter(parts));
+        return Value::object(parts);
     }
 
     [[nodiscard]] const index::RunIndex& runIndex() const { return m_indexer.index(); }
@@ -748,12 +665,8 @@ private:
     bool m_hasCardNews = false;
     bool m_hasLabels = false; // in the last scene
     Track m_summary, m_cuts, m_violated, m_cards, m_usual, m_captions, m_packets, m_sentences, m_steps;
-    ui::scene::VoteTable m_votes;
-    std::vector<ui::scene::VoteColumn> m_shownColumns; // the last that the film has at each position
-    std::size_t m_firstCurrentColumn = 0;              // or else their number
-    std::size_t m_voteRows = 0;
+    VoteTracks m_votes{[this](const Text& text) { return textOf(text); }};
     bool m_hasTimerNews = false;
-    Track m_voteTable, m_voteColumns, m_race, m_nextTimeouts, m_electionFocus;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;
     trace::Event m_stepEvent;          // its first

@@ -56,7 +56,7 @@ public:
              {"variant", variant},
              {"variants", variants},
              {"showsValues", showsValues},
-             {"view", firstView()},
+             {"view", m_lesson.firstView().value_or("logs")},
              {"captions", captions},
              {"exercise", m_staged.assignment ? exerciseOf(*m_staged.assignment) : Value()}});
     }
@@ -68,16 +68,6 @@ public:
 
 private:
     using Names = std::map<std::string, std::string>;
-
-    // Of Logs and Votes, the one that the lesson names first is in front until a step chooses.
-    [[nodiscard]] std::string firstView() const
-    {
-        for (const std::string& panel : m_lesson.panels.value_or(std::vector<std::string>())) {
-            if (panel == "logs" || panel == "votes")
-                return panel;
-        }
-        return "logs";
-    }
 
     static Values namesOf(const std::vector<NodeId>& nodes)
     {

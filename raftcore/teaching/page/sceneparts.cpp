@@ -291,7 +291,7 @@ Values partsOfColumn(const ui::scene::VoteColumn& column)
 {
     const ui::scene::VoteOutcome& outcome = column.outcome;
     Values parts{
-        Values{column.title, column.remark, column.last.value(), column.isPre, column.isCurrent},
+        Values{column.title, column.remark, column.first.value(), column.isPre, column.isCurrent},
         Values{lookOfOutcome(outcome), outcome.words, outcome.about, outcome.event, outcome.subject}};
     for (const ui::scene::VoteCell& cell : column.cells)
         parts.emplace_back(Values{lookOfCell(cell), cell.words, cell.about, cell.event});

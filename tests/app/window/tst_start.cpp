@@ -113,6 +113,17 @@ private Q_SLOTS:
         QVERIFY(!app::parseStartOptions({QStringLiteral("raftarium"), QStringLiteral("--rules=paxos")}));
     }
 
+    void noNodeOfANewClusterHasAHeadStart()
+    {
+        for (const char* arguments :
+             {"--paused", "--seed 7 --paused", "--lab --paused", "--lab --seed 7 --paused"}) {
+            Program program(QString::fromLatin1(arguments));
+            const ui::Session& session = program.window.session();
+            QTRY_VERIFY(session.isOpen());
+            QVERIFY(session.header().firstElectionAfter == raft::Duration::zero());
+        }
+    }
+
     void aFollowerThatIsBehindASnapshotGetsIt()
     {
         namespace command = raft::cluster::command;

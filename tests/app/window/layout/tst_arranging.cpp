@@ -102,7 +102,9 @@ private Q_SLOTS:
             ShownWindow shown(usualSize);
             QVERIFY(shown.run("view.workspace.learn"));
             QVERIFY(qAbs(shown.dock("logs").width() - 639) <= 4); // It was dragged wider.
-            QVERIFY(shown.run("view.workspace.faults"));          // Only the logs were made lower.
+            QVERIFY(shown.window.tabifiedDockWidgets(&shown.dock("logs")).contains(&shown.dock("votes")));
+            QVERIFY(!shown.dock("votes").isHidden());
+            QVERIFY(shown.run("view.workspace.faults")); // Only the logs were made lower.
             QCOMPARE(shown.window.dockWidgetArea(&shown.dock("rules")), Qt::RightDockWidgetArea);
             QCOMPARE(shown.dock("time").width(), usualSize.width());
             QVERIFY(shown.run("view.workspace.analyze")); // Only another tab was chosen.

@@ -165,7 +165,10 @@ private Q_SLOTS:
                 cluster::LabOptions options;
                 options.nodes = nodes;
                 options.rules = rulesOf(RuleSet::Basic);
-                options.schedule = {{300ms, command::Inflict{trace::fault::Partition{"isolate", {{NodeId("S2")}, {NodeId("others")}}}}, {}}};
+                options.schedule = {{300ms,
+                                     command::Inflict{trace::fault::Partition{
+                                         "isolate", {{NodeId("S2")}, {NodeId("others")}}}},
+                                     {}}};
                 QVERIFY(m_shown->startLab(options, 3s));
                 for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
                     m_shown->resize(size);

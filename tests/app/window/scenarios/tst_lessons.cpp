@@ -301,8 +301,10 @@ private Q_SLOTS:
                     QVERIFY(!caption.question || read.contains(caption.question->text));
                 }
                 QVERIFY(read.contains(room.teller.story().moral));
-                if (name.contains("figure") || name.contains("split-vote") || name.contains("intro-2"))
-                    QCOMPARE(bool(footage.script.drawLogs), name.contains("figure"));
+                if (name.contains("figure") || name.contains("split-vote") || name.contains("intro-2")) {
+                    QCOMPARE(bool(footage.script.drawLogs), !name.contains("intro-2"));
+                    QCOMPARE(footage.script.cards.back().view == "votes", name.contains("split-vote"));
+                }
             }
         }
     }

@@ -15,7 +15,8 @@ void RawVotes::decide(const NodeId& node, const VoteDecided& vote)
     }
     if (vote.candidate != node) {
         const auto campaign = campaigns.find(vote.candidate);
-        if (campaign != campaigns.end() && campaign->second.term == vote.term && campaign->second.isPre == vote.pre)
+        if (campaign != campaigns.end() && campaign->second.term == vote.term
+            && campaign->second.isPre == vote.pre)
             (vote.granted ? campaign->second.granted : campaign->second.denied).insert(node);
         return;
     }
@@ -40,7 +41,8 @@ void RawVotes::send(const Packet& packet)
 
 void RawVotes::deliver(const Packet& packet)
 {
-    if (const auto* request = std::get_if<RequestVote>(&packet.message); request != nullptr && !request->pre) {
+    if (const auto* request = std::get_if<RequestVote>(&packet.message);
+        request != nullptr && !request->pre) {
         terms[request->term][packet.to].wasAsked = true;
         terms[request->term][packet.to].answered.insert(packet.from);
     }
@@ -50,7 +52,8 @@ void RawVotes::deliver(const Packet& packet)
             terms[grant->term][packet.from].received.insert(packet.to);
             terms[grant->term][packet.to].answered.insert(packet.from);
         }
-        if (campaign != campaigns.end() && campaign->second.term == grant->term && campaign->second.isPre == grant->pre
+        if (campaign != campaigns.end() && campaign->second.term == grant->term
+            && campaign->second.isPre == grant->pre
             && std::ranges::count(campaign->second.received, packet.from) == 0)
             campaign->second.received.push_back(packet.from);
     }
@@ -65,7 +68,8 @@ void RawVotes::restart(const NodeId& node, const trace::Started& started)
         if (own == voters.end() || term < started.term)
             continue;
         const auto isUndone = [&](const NodeId& candidate) {
-            return !own->second.sent.contains(candidate) && (term > started.term || started.votedFor != candidate);
+            return !own->second.sent.contains(candidate)
+                && (term > started.term || started.votedFor != candidate);
         };
         if (std::erase_if(own->second.granted, isUndone) > 0)
             own->second.wasAway = true;

@@ -49,7 +49,8 @@ RuleBook rulesFor(std::uint64_t seed)
 {
     constexpr std::array broken{Rule::OneVoteATerm,    Rule::DurableVote,        Rule::ElectionRestriction,
                                 Rule::CountVotersOnce, Rule::IgnoreStaleReplies, Rule::StrictMajority};
-    RuleBook rules = rulesOf(std::array{RuleSet::Basic, RuleSet::Production, RuleSet::Figure2}.at(seed / 3 % 3));
+    RuleBook rules =
+        rulesOf(std::array{RuleSet::Basic, RuleSet::Production, RuleSet::Figure2}.at(seed / 3 % 3));
     if (seed % 2 == 0)
         rules.set(broken.at(seed / 2 % broken.size()), false);
     return rules;
@@ -80,7 +81,8 @@ void checkTermCell(const VoteCell& cell, const NodeId& node, const VoteColumn& c
     using enum VoteCell::Kind;
     Nodes named;
     for (Term term = column.first; term <= column.last; term = term.next()) {
-        const RawVotes::Voter voter = raw.terms.at(term).contains(node) ? raw.terms[term][node] : RawVotes::Voter();
+        const RawVotes::Voter voter =
+            raw.terms.at(term).contains(node) ? raw.terms[term][node] : RawVotes::Voter();
         const Nodes& own = voter.granted.empty() ? voter.denied : voter.granted;
         named.insert(own.begin(), own.end());
         QCOMPARE(cell.kind == Twice, voter.granted.size() > 1);
@@ -102,7 +104,8 @@ void checkPreVoteCell(const VoteCell& cell, const NodeId& node, Term term, RawVo
 {
     QVERIFY(cell.kind != VoteCell::Kind::Twice);
     for (const NodeId& candidate : cell.candidates)
-        QVERIFY((cell.kind == VoteCell::Kind::Denied ? raw.preDenials : raw.preGrants)[term].contains({node, candidate}));
+        QVERIFY((cell.kind == VoteCell::Kind::Denied ? raw.preDenials : raw.preGrants)[term].contains(
+            {node, candidate}));
 }
 
 void checkOutcome(const VoteColumn& column, RawVotes& raw)
@@ -122,7 +125,9 @@ void checkOutcome(const VoteColumn& column, RawVotes& raw)
         counts.push_back(count);
     std::ranges::sort(counts, std::greater());
     QVERIFY(counts.size() > 1);
-    QVERIFY(QString(column.outcome.words).simplified().startsWith(QStringLiteral("split, %1 : %2").arg(counts[0]).arg(counts[1])));
+    QVERIFY(QString(column.outcome.words)
+                .simplified()
+                .startsWith(QStringLiteral("split, %1 : %2").arg(counts[0]).arg(counts[1])));
 }
 
 void checkColumns(const std::vector<VoteColumn>& columns, const ClusterState& state, RawVotes& raw)
@@ -166,7 +171,8 @@ void checkArrow(const VoteArrow& arrow, RawVotes& raw)
     const RawVotes::Voter voter = isPre ? RawVotes::Voter() : raw.terms[term][arrow.voter];
     QCOMPARE(arrow.kind == Received, std::ranges::count(received, arrow.voter) > 0);
     if (arrow.kind == Denied)
-        QVERIFY(isPre ? raw.preDenials[term].contains({arrow.voter, arrow.candidate}) : voter.denied.contains(arrow.candidate));
+        QVERIFY(isPre ? raw.preDenials[term].contains({arrow.voter, arrow.candidate})
+                      : voter.denied.contains(arrow.candidate));
     else
         QVERIFY(granted.contains(arrow.voter) || voter.granted.contains(arrow.candidate)
                 || (isPre && raw.preGrants[term].contains({arrow.voter, arrow.candidate})));
@@ -212,17 +218,21 @@ void watchElections(IndexedRun& run, const std::function<void(const ClusterState
         raw.take(event);
         state.apply(event);
         hasNews = hasNews || std::holds_alternative<VoteDecided>(event.body)
-            || std::holds_alternative<RoleChanged>(event.body) || std::holds_alternative<trace::Started>(event.body)
+            || std::holds_alternative<RoleChanged>(event.body)
+            || std::holds_alternative<trace::Started>(event.body)
             || (!raw.campaigns.empty() && event.n % 5 == 0);
         return !QTest::currentTestFailed();
     });
 }
 
 // Five nodes with the basic rules, whose elections the steps start. `more` adds to their cluster.
-IndexedRun played(const std::string& steps, const std::string& more = R"("electionsByHand": true, "rules": "basic")")
+IndexedRun played(const std::string& steps,
+                  const std::string& more = R"("electionsByHand": true, "rules": "basic")")
 {
-    const auto lesson = scenario::fromJson(R"({"scenario": 1, "title": "t", "cluster": {"nodes": 5, "delay": "10ms",
-        "jitter": 0, "diskLatency": "1ms", )" + more + R"(}, "steps": [)" + steps + "]}");
+    const auto lesson =
+        scenario::fromJson(R"({"scenario": 1, "title": "t", "cluster": {"nodes": 5, "delay": "10ms",
+        "jitter": 0, "diskLatency": "1ms", )"
+                           + more + R"(}, "steps": [)" + steps + "]}");
     if (!lesson)
         qFatal("%s", lesson.error().message.c_str());
     const auto result = scenario::run(*lesson, std::string(scenario::standard));
@@ -240,7 +250,8 @@ QStringList linesOf(const IndexedRun& run, const ClusterState& state)
         QStringList cells;
         for (const VoteCell& cell : column.cells)
             cells << cell.words;
-        lines << QString(column.title) + ": " + cells.join(u'|') + " = " + QString(column.outcome.words).simplified();
+        lines << QString(column.title) + ": " + cells.join(u'|') + " = "
+                + QString(column.outcome.words).simplified();
     }
     return lines;
 }
@@ -267,7 +278,8 @@ private Q_SLOTS:
             watchElections(run, [&](const ClusterState& state, RawVotes& raw) {
                 const std::vector<VoteColumn> columns = columnsOf(table, run, state);
                 checkColumns(columns, state, raw);
-                QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(state.n)));
+                QVERIFY2(!QTest::currentTestFailed(),
+                         qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(state.n)));
                 for (const VoteColumn& column : columns) {
                     outcomes.insert(column.outcome.kind);
                     hasFold = hasFold || column.first != column.last;
@@ -282,10 +294,11 @@ private Q_SLOTS:
         using Cell = VoteCell::Kind;
         using Outcome = VoteOutcome::Kind;
         QVERIFY(hasFold);
-        for (const Cell kind : {Cell::NotAsked, Cell::Paused, Cell::Down, Cell::Denied, Cell::Voted, Cell::Itself, Cell::Twice})
+        for (const Cell kind :
+             {Cell::NotAsked, Cell::Paused, Cell::Down, Cell::Denied, Cell::Voted, Cell::Itself, Cell::Twice})
             QVERIFY2(cells.contains(kind), QByteArray::number(static_cast<int>(kind)));
-        for (const Outcome kind : {Outcome::Open, Outcome::Won, Outcome::Split, Outcome::LogBehind, Outcome::RequestsLost,
-                                   Outcome::LeaderAlive, Outcome::TooFewVotes})
+        for (const Outcome kind : {Outcome::Open, Outcome::Won, Outcome::Split, Outcome::LogBehind,
+                                   Outcome::RequestsLost, Outcome::LeaderAlive, Outcome::TooFewVotes})
             QVERIFY2(outcomes.contains(kind), QByteArray::number(static_cast<int>(kind)));
     }
 
@@ -297,7 +310,8 @@ private Q_SLOTS:
             watchElections(run, [&](const ClusterState& state, RawVotes& raw) {
                 const ui::scene::Scene scene = ui::scene::sceneOf(state, {});
                 checkPicture(scene, raw);
-                QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(state.n)));
+                QVERIFY2(!QTest::currentTestFailed(),
+                         qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(state.n)));
                 for (const VoteArrow& arrow : scene.arrows)
                     seen.insert({arrow.kind, arrow.isPre});
             });
@@ -330,9 +344,11 @@ private Q_SLOTS:
             const NodeId viewer("S2");
             VoteTable table;
             watchElections(run, [&](const ClusterState& truth, RawVotes& raw) {
-                const ClusterState known = ui::scene::stateKnownFrom({viewer}, truth, run.store->header(), truth.t);
+                const ClusterState known =
+                    ui::scene::stateKnownFrom({viewer}, truth, run.store->header(), truth.t);
                 for (const VoteColumn& column : columnsOf(table, run, known)) {
-                    for (std::size_t row = 0; row < known.nodes.size() && !column.isPre && column.count == 1; ++row) {
+                    for (std::size_t row = 0; row < known.nodes.size() && !column.isPre && column.count == 1;
+                         ++row) {
                         const NodeId& node = known.nodes[row].id;
                         const VoteCell& cell = column.cells[row];
                         if (node == viewer || cell.kind == VoteCell::Kind::Unknown)
@@ -341,12 +357,14 @@ private Q_SLOTS:
                         QVERIFY(!cell.candidates.empty());
                         for (const NodeId& candidate : cell.candidates)
                             QVERIFY(candidate == viewer || candidate == node);
-                        QVERIFY(cell.kind == VoteCell::Kind::Denied ? raw.terms[column.first][node].denied.contains(viewer)
-                                                                    : raw.terms[column.first][viewer].answered.contains(node));
+                        QVERIFY(cell.kind == VoteCell::Kind::Denied
+                                    ? raw.terms[column.first][node].denied.contains(viewer)
+                                    : raw.terms[column.first][viewer].answered.contains(node));
                     }
                 }
                 for (const VoteArrow& arrow : ui::scene::sceneOf(known, {}).arrows)
-                    QVERIFY(arrow.voter == viewer ? arrow.kind == VoteArrow::Kind::Cast : arrow.candidate == viewer);
+                    QVERIFY(arrow.voter == viewer ? arrow.kind == VoteArrow::Kind::Cast
+                                                  : arrow.candidate == viewer);
             });
         }
         QVERIFY(told > 0);
@@ -357,18 +375,24 @@ private Q_SLOTS:
         IndexedRun run = played(splitVote);
         QCOMPARE(linesOf(run, run.last()), QStringList{"1: itself|for S1|for S4|itself|down = split, 2 : 2"});
         const ui::scene::Scene scene = ui::scene::sceneOf(run.last(), {});
-        QCOMPARE(QString(ui::scene::about(scene.seats.at(0))), "S1 has 2 of the 3 votes that it needs: S1, S2.");
-        QCOMPARE(QString(ui::scene::about(scene.seats.at(1))), "S4 has 2 of the 3 votes that it needs: S4, S3.");
+        QCOMPARE(QString(ui::scene::about(scene.seats.at(0))),
+                 "S1 has 2 of the 3 votes that it needs: S1, S2.");
+        QCOMPARE(QString(ui::scene::about(scene.seats.at(1))),
+                 "S4 has 2 of the 3 votes that it needs: S4, S3.");
         QVERIFY(scene.nodeNotes.empty());
-        const ClusterState known = ui::scene::stateKnownFrom({NodeId("S2")}, run.last(), run.store->header(), run.last().t);
+        const ClusterState known =
+            ui::scene::stateKnownFrom({NodeId("S2")}, run.last(), run.store->header(), run.last().t);
         QCOMPARE(linesOf(run, known), QStringList{"1: itself|for S1|?|?|? = no known winner"});
     }
 
     void aVoteOutlastsItsCandidateUntilTheElectionEnds()
     {
-        IndexedRun run = played(splitVote + R"(, {"do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "1ms"}})");
+        IndexedRun run =
+            played(splitVote + R"(, {"do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "1ms"}})");
         const std::vector<VoteArrow> arrows = ui::scene::sceneOf(run.last(), {}).arrows;
-        QCOMPARE(std::ranges::count(arrows, VoteArrow{NodeId("S2"), NodeId("S1"), Term(1), VoteArrow::Kind::Wasted}), 1);
+        QCOMPARE(std::ranges::count(arrows,
+                                    VoteArrow{NodeId("S2"), NodeId("S1"), Term(1), VoteArrow::Kind::Wasted}),
+                 1);
         IndexedRun won = played(R"({"do": [{"do": "time-out", "node": "S1"}]}, {"until": {"after": "50ms"},
                                     "do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "1ms"}})");
         QVERIFY(ui::scene::sceneOf(won.last(), {}).arrows.empty());
@@ -378,21 +402,25 @@ private Q_SLOTS:
     {
         IndexedRun lost = played(R"({"do": [{"do": "time-out", "node": "S1"}]},
             {"until": {"after": "11500us"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["S1"], ["others"]]}}]}, {"until": {"after": "50ms"}})");
-        QCOMPARE(linesOf(lost, lost.last()), QStringList{"1: itself|for S1|for S1|for S1|for S1 = votes lost"});
-        IndexedRun behind = played(R"({"do": [{"do": "kill", "node": "S5"}, {"do": "time-out", "node": "S1"}]},
+        QCOMPARE(linesOf(lost, lost.last()),
+                 QStringList{"1: itself|for S1|for S1|for S1|for S1 = votes lost"});
+        IndexedRun behind =
+            played(R"({"do": [{"do": "kill", "node": "S5"}, {"do": "time-out", "node": "S1"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "append", "node": "S1", "entries": ["set x 1"]}]},
             {"until": {"after": "50ms"}, "do": [{"do": "kill", "node": "S1"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "start", "node": "S5"}]},
             {"until": {"after": "1ms"}, "do": [{"do": "time-out", "node": "S5"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "time-out", "node": "S5"}]}, {"until": {"after": "50ms"}})");
-        QCOMPARE(linesOf(behind, behind.last()).last(), "2: down|denied S5|denied S5|denied S5|itself = log is behind");
+        QCOMPARE(linesOf(behind, behind.last()).last(),
+                 "2: down|denied S5|denied S5|denied S5|itself = log is behind");
     }
 
     void hundredsOfAlikeTermsAreOneColumn()
     {
         IndexedRun run = played(R"({"do": [{"do": "time-out", "node": "S1"}]},
             {"until": {"after": "50ms"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["S1", "S2", "S3"], ["S4", "S5"]]}}]},
-            {"until": {"term": 400}, "within": "200s"})", R"("rules": "basic")");
+            {"until": {"term": 400}, "within": "200s"})",
+                                R"("rules": "basic")");
         const QStringList lines = linesOf(run, run.last());
         QCOMPARE(lines.size(), 3);
         QCOMPARE(lines[1], "2–399: not asked|not asked|not asked|itself or S5|itself or S4 = requests lost");
@@ -400,8 +428,10 @@ private Q_SLOTS:
 
     void failedPreVotesAreOneColumnAndTakeNoTerm()
     {
-        IndexedRun run = played(R"({"until": {"leaders": 1}}, {"until": {"after": "200ms"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["follower-2"], ["others"]]}}]},
-            {"until": {"after": "9s"}})", R"("rules": "production")");
+        IndexedRun run = played(
+            R"({"until": {"leaders": 1}}, {"until": {"after": "200ms"}, "do": [{"do": "inflict", "fault": {"what": "partition", "groups": [["follower-2"], ["others"]]}}]},
+            {"until": {"after": "9s"}})",
+            R"("rules": "production")");
         VoteTable table;
         const VoteColumn last = columnsOf(table, run, run.last()).back();
         QVERIFY(last.isPre && last.count > 20 && last.first == run.last().highestTerm.next());
@@ -418,7 +448,8 @@ private Q_SLOTS:
             cluster::Lab lab(options);
             lab.runUntil(Time(1s));
             IndexedRun run(lab.trace());
-            const ui::scene::TimerRace race = ui::scene::raceOf(run.history.stateAt(Time(50ms)), run.store->header(), Time(50ms));
+            const ui::scene::TimerRace race =
+                ui::scene::raceOf(run.history.stateAt(Time(50ms)), run.store->header(), Time(50ms));
             run.store->forEach(1, run.store->size(), [&](const trace::Event& event) {
                 if (!std::holds_alternative<trace::TimerFired>(event.body))
                     return true;
@@ -439,7 +470,9 @@ private Q_SLOTS:
                                 R"("rules": "basic")");
         QString views;
         for (const int ms : {10, 60, 150, 900, 1'900, 2'010, 2'900, 3'010})
-            views += ui::scene::isElectionInFocus(run.history.stateAt(Time(ms * 1ms)), Time(ms * 1ms), {}) ? u'V' : u'L';
+            views += ui::scene::isElectionInFocus(run.history.stateAt(Time(ms * 1ms)), Time(ms * 1ms), {})
+                ? u'V'
+                : u'L';
         QCOMPARE(views, "VVVLVLVV");
     }
 };
