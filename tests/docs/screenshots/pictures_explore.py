@@ -8,14 +8,14 @@ from studio import wait_for
 
 from first_steps import Recording  # studio has put its folder on the path
 
-ABOVE_TIMELINE = (0, 80, 858, 520)  # the picture and its caption, in the workspace Learn
-WITH_LOGS = (0, 80, 1280, 520)
+WITH_LOGS = (0, 80, 1280, 520)  # the picture, its caption and the panel beside them, in the workspace Learn
 LOGS = (860, 80, 420, 422)
 NODES = {"S1": (428, 164), "S2": (696, 310), "S3": (594, 547), "S5": (161, 310)}  # while the timeline is closed
 RING_RADIUS = 45
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
 NODE_MENU = {"Append": 21, "Isolate": 193}  # from the top of a leader's menu
-PAUSED_LAB = ("--lab", "--seed", 1, "--rules", "basic", "--paused")
+SEED = 12  # S4 wins the first election, and S1 the one after S4 is cut off.
+PAUSED_LAB = ("--lab", "--seed", SEED, "--rules", "basic", "--paused")
 
 
 def give(studio, *commands):
@@ -47,6 +47,8 @@ def confirm(studio):
 def choose_lab(studio):
     area = open_dialog(studio, "ctrl+n", "^New cluster")
     studio.click(area[0] + 212, area[1] + 27)
+    studio.click(area[0] + 300, area[1] + 516)
+    studio.key("ctrl+a", *str(SEED))
     studio.desktop.do("mousemove", 500, 15)
     return area
 
@@ -88,7 +90,7 @@ def explore_partition(studio):
     run = watch(studio, "first.raftlog")
     run.leader()
     studio.key("space", "ctrl+r", "shift+e", *"mmmmm")
-    studio.take("explore-election", ABOVE_TIMELINE)
+    studio.take("explore-election", WITH_LOGS)
     studio.key("shift+l")
     give(studio, "append s4")
     studio.key("c")
@@ -97,7 +99,7 @@ def explore_partition(studio):
     give(studio, "append s4", "append s1")
     studio.key("c")
     studio.take("explore-partition", WITH_LOGS)
-    take_marks(studio, minority=(238, 334, 116, 30), majority=(499, 271, 116, 30), accepted=(226, 369, 36, 32))
+    take_marks(studio, minority=(238, 334, 116, 30), majority=(499, 271, 116, 30))
     studio.key("w")
     time.sleep(2)  # Why checks its causes in the background.
     studio.take("explore-why", (858, 306, 422, 378))
@@ -248,19 +250,21 @@ def scene_marks(studio):
     studio.desktop.do("mousemove", 500, 15)
     give(studio, "timeline off")
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
-    studio.desktop.do("mousemove", *NODES["S1"])  # The ring of the step's node goes to the node that is pointed at.
-    take_marks(studio, follower=(26, 260, 186, 100), leader=(136, 478, 184, 120), append_entries=(324, 534, 82, 40),
-               heartbeat=(431, 437, 40, 28), request=(502, 366, 74, 50))
+    studio.desktop.do("mousemove", *NODES["S1"])  # The halo of the step's node goes to the node that is pointed at.
+    take_marks(studio, follower=(26, 260, 186, 100), leader=(136, 478, 184, 120), append_entries=(364, 534, 82, 40),
+               heartbeat=(463, 420, 40, 28), request=(514, 358, 74, 50))
     studio.desktop.do("mousemove", 500, 15)
     studio.key("ctrl+l")
-    take_marks(studio, committed=(871, 506, 28, 24), uncommitted=(1070, 506, 28, 24),  # from the legend
-               not_durable=(871, 534, 28, 20), overwritten=(1070, 534, 28, 20), hidden=(1070, 555, 28, 19))
+    take_marks(studio, committed=(871, 518, 28, 24), uncommitted=(1070, 518, 28, 24),  # from the legend
+               not_durable=(871, 546, 28, 20), overwritten=(1070, 546, 28, 20), hidden=(1070, 567, 28, 19),
+               denied=(871, 630, 28, 20), granted=(871, 610, 28, 20),
+               accepted=(1070, 610, 28, 20), rejected=(1070, 630, 28, 20))
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
-    studio.key("period")
+    studio.key("period", "period", "period")
     take_marks(studio, down=(544, 497, 172, 100), paused=(646, 260, 180, 100), warning=(8, 298, 98, 26),
                transfer=(132, 240, 58, 34), held=(262, 212, 60, 40), one_way=(410, 292, 242, 32),
-               faulty_link=(530, 212, 70, 44), cut=(482, 336, 60, 38), just_committed=(911, 203, 99, 26),
+               faulty_link=(530, 212, 70, 44), cut=(482, 336, 60, 38), just_committed=(911, 224, 99, 33),
                client=(2, 82, 196, 52))
 
     studio.start(*PAUSED_LAB)
@@ -269,16 +273,9 @@ def scene_marks(studio):
     give(studio, "kill s2", "kill s3", "append s4")
     studio.key("c")
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
-    studio.key(*"m" * 6)
-    take_marks(studio, granted=(600, 436, 46, 42))
-    studio.key("m")
-    take_marks(studio, request_vote=(452, 228, 48, 44), denied=(440, 466, 50, 38), rejected=(146, 348, 60, 44),
-               lost=(402, 534, 54, 30), no_majority=(110, 478, 204, 120), denial=(0, 357, 136, 43))
-    studio.key("2")  # Only the node in focus has a note.
-    take_marks(studio, voted=(752, 298, 102, 52))
-    studio.key(*"mmm", "3")
-    take_marks(studio, candidate=(536, 474, 270, 130))
-    studio.key("Escape")
+    studio.key(*"m" * 5)
+    take_marks(studio, request_vote=(508, 356, 48, 44), lost=(390, 516, 78, 48), no_majority=(110, 478, 204, 120),
+               denial=(0, 260, 242, 142))
     give(studio, "add node")
     take_marks(studio, non_member=(26, 208, 212, 102))
 
@@ -337,3 +334,15 @@ def scene_panels(studio):
     studio.take("palette", (322, 78, 636, 158))
     studio.key("Escape", "alt+1", "ctrl+p")
     studio.take("panel-raft-on-a-page", (858, 304, 422, 408))
+
+
+def scene_votes(studio):
+    studio.shell('raftarium-cli scenario run "$RAFTARIUM/tests/docs/screenshots/three-elections.json" --quiet '
+                 "--trace votes.raftlog")
+    studio.start("votes.raftlog")
+    studio.click(703, 737)  # the last button of the play bar
+    studio.desktop.do("mousemove", 500, 15)
+    studio.take("panel-votes", (860, 80, 420, 530))
+    take_marks(studio, candidate=(140, 388, 182, 108), voted=(318, 436, 110, 24))
+    studio.key(*["comma"] * 8)
+    take_marks(studio, vote_cast=(318, 436, 110, 24))
