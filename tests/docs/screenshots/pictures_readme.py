@@ -7,10 +7,10 @@ import time
 from pictures_explore import CONTROLS, PAUSED_LAB, give, watch
 from studio import ROOT
 
-TOP, WIDTH, HEIGHT = 80, 1280, 536  # the picture and Logs; the sentence cannot keep up with a run that never lingers
+TOP, WIDTH, HEIGHT = 80, 1280, 536  # the picture and its panel; the sentence cannot keep up without lingering
 TARGET_BOX = (285, 57)
 WHEEL_UP, WHEEL_DOWN = 4, 5
-FRAMES_PER_SECOND = 20
+FRAMES_PER_SECOND = 16
 # Only the part of a frame that has changed is stored, and dithering would change all of it.
 AS_GIF = ("scale=900:-1:flags=area,split[a][b];[a]palettegen=max_colors=96[p];"
           "[b][p]paletteuse=dither=none:diff_mode=rectangle")
@@ -27,15 +27,15 @@ def scene_animation(studio):
     studio.start(*PAUSED_LAB)
     give(studio, "linger off", "timeline off")
     run = watch(studio, "animation.raftlog")
-    studio.key("shift+l", *"m" * 8)
-    first = run.leader()
+    studio.key("e", *"m" * 5)  # The first frame is also the still picture, so it shows arrows and seats.
     video = studio.folder / "animation.mov"
     screen = f"{studio.desktop.environment['DISPLAY']}+0,{TOP}"
     with subprocess.Popen(["ffmpeg", "-v", "error", "-f", "x11grab", "-draw_mouse", "0", "-framerate",
                            str(FRAMES_PER_SECOND), "-video_size", f"{WIDTH}x{HEIGHT}", "-i", screen, "-c:v", "qtrle",
                            video], stdin=subprocess.PIPE, env=studio.desktop.environment) as camera:
-        time.sleep(1)
+        time.sleep(2.5)
         studio.desktop.do("key", "space")
+        first = run.leader()
         append_at(studio, first["node"])
         run.expect(kind="response", ok=True)
         time.sleep(2)
