@@ -20,6 +20,8 @@ def record_failure(studio):
 def scene_debug(studio):
     record_failure(studio)
     studio.start("run.raftlog.gz", folder="lab/timed")
+    studio.click(882, 94)  # Logs
+    studio.desktop.do("mousemove", 500, 15)
     studio.take("debug-window")
     studio.click(1050, 620)  # Proven
     studio.take("debug-proof", (0, 104, 424, 210))

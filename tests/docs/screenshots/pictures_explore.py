@@ -239,10 +239,10 @@ def scene_see_as(studio):
     studio.start(*PAUSED_LAB)
     studio.key("shift+l", "a", "c")
     partition_leader(studio)
-    give(studio, "see as s4")
+    give(studio, "timeline off", "see as s4")
     studio.key("a", *["period"] * 7)
     studio.desktop.do("mousemove", 500, 15)
-    studio.take("see-as-leader", WITH_LOGS)
+    studio.take("see-as-leader", (0, 80, 1280, 610))
 
 
 def scene_marks(studio):
@@ -291,9 +291,9 @@ def scene_marks_of_lessons(studio):
             studio.settle()
 
     go_to("25-membership-joint", 3)
-    take_marks(studio, joint=(272, 35, 304, 57), configuration=(1095, 82, 86, 54))
+    take_marks(studio, joint=(272, 35, 304, 57), configuration=(1095, 90, 86, 54))
     go_to("26-snapshots", 2)
-    take_marks(studio, snapshot=(900, 91, 172, 36))
+    take_marks(studio, snapshot=(900, 99, 172, 36))
 
 
 def scene_panels(studio):
@@ -318,12 +318,12 @@ def scene_panels(studio):
     studio.key(*"m" * 5)  # until S2 has checked an AppendEntries
     studio.take("panel-logs", (860, 80, 420, 530))
     studio.key("ctrl+l")
-    studio.take("panel-legend", (860, 342, 420, 344))
+    studio.take("panel-legend", (860, 342, 420, 349))
     studio.key("ctrl+l")
     studio.key("alt+2")
     studio.take("workspace-faults")
     take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)
-    take_tabs((858, 258, 422, 452), 272, events=946, packets=1060, clients=1124, why=1002)
+    take_tabs((858, 236, 422, 474), 250, events=946, packets=1060, clients=1124, why=1002)
     studio.take("panel-timeline", (270, 568, 586, 144))
     studio.key("alt+3")
     studio.key("ctrl+t")
