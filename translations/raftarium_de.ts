@@ -23482,16 +23482,6 @@ ab %2</translation>
         <translation>Raft erlaubt nur eine Stimme pro Term.</translation>
     </message>
     <message>
-        <source>For %1: %2.</source>
-        <comment>a candidate, its voters</comment>
-        <translation>Für %1: %2.</translation>
-    </message>
-    <message>
-        <source>A candidate needs %1.</source>
-        <comment>a number of votes</comment>
-        <translation>Ein Kandidat braucht %1.</translation>
-    </message>
-    <message>
         <source>Several nodes became leader (%1), but Raft allows only one in a term.</source>
         <translation>Mehrere Knoten wurden Leader (%1), aber Raft erlaubt nur einen pro Term.</translation>
     </message>
@@ -23502,6 +23492,34 @@ ab %2</translation>
     <message>
         <source>Who times out next without a heartbeat</source>
         <translation>Wessen Timer ohne Heartbeat zuerst abläuft</translation>
+    </message>
+    <message>
+        <source>not asked yet</source>
+        <translation>noch ungefragt</translation>
+    </message>
+    <message>
+        <source>vote undone</source>
+        <translation>Stimme vergessen</translation>
+    </message>
+    <message>
+        <source>candidate crashed</source>
+        <translation>Kandidat abgestürzt</translation>
+    </message>
+    <message>
+        <source>The best candidate went down while it could still win.</source>
+        <translation>Der beste Kandidat fiel aus, als er noch gewinnen konnte.</translation>
+    </message>
+    <message>
+        <source>Votes for %1: %2.</source>
+        <comment>a candidate, its voters</comment>
+        <translation>Stimmen für %1: %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It takes %n votes to win.</source>
+        <translation>
+            <numerusform>Zum Sieg braucht es %n Stimme.</numerusform>
+            <numerusform>Zum Sieg braucht es %n Stimmen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>

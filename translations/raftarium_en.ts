@@ -517,6 +517,13 @@
             <numerusform>%n terms</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>It takes %n votes to win.</source>
+        <translation>
+            <numerusform>It takes %n vote to win.</numerusform>
+            <numerusform>It takes %n votes to win.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::elections</name>

@@ -23420,16 +23420,6 @@ since %2</source>
         <translation>Raft 在一个任期内只允许投一票。</translation>
     </message>
     <message>
-        <source>For %1: %2.</source>
-        <comment>a candidate, its voters</comment>
-        <translation>投给 %1：%2。</translation>
-    </message>
-    <message>
-        <source>A candidate needs %1.</source>
-        <comment>a number of votes</comment>
-        <translation>候选者需要 %1 票。</translation>
-    </message>
-    <message>
         <source>Several nodes became leader (%1), but Raft allows only one in a term.</source>
         <translation>多个节点成为了领导者（%1），但 Raft 在一个任期内只允许一个。</translation>
     </message>
@@ -23440,6 +23430,33 @@ since %2</source>
     <message>
         <source>Who times out next without a heartbeat</source>
         <translation>若没有心跳，谁将先超时</translation>
+    </message>
+    <message>
+        <source>not asked yet</source>
+        <translation>尚未收到请求</translation>
+    </message>
+    <message>
+        <source>vote undone</source>
+        <translation>选票已撤销</translation>
+    </message>
+    <message>
+        <source>candidate crashed</source>
+        <translation>候选者崩溃</translation>
+    </message>
+    <message>
+        <source>The best candidate went down while it could still win.</source>
+        <translation>领先的候选者在仍有机会获胜时宕机了。</translation>
+    </message>
+    <message>
+        <source>Votes for %1: %2.</source>
+        <comment>a candidate, its voters</comment>
+        <translation>投给 %1 的票：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It takes %n votes to win.</source>
+        <translation>
+            <numerusform>获胜需要 %n 票。</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -120,9 +120,15 @@ void Fold::on(NodeState& me, const Stopped& event)
     me.up = false;
     me.stopped = event.why;
     forgetVolatile(me);
-    // A vote that was decided, but whose answer waited for the disk, will never be sent.
-    for (const NodeState& candidate : m_state.nodes)
+    // A vote that was decided, but whose answer waited for the disk, will never be sent. If the disk lacks it, it is undone.
+    for (NodeState& candidate : m_state.nodes) {
+        const auto vote = std::ranges::find(candidate.votes, me.id, &VoteView::voter);
+        const bool isOnDisk = me.currentTerm == candidate.currentTerm && me.votedFor == candidate.id;
+        if (vote != candidate.votes.end() && vote->standing == VoteStanding::GrantedInFlight && !isOnDisk
+            && !voteInFlight(me.id, candidate.id))
+            vote->isGranted = false;
         voteLost(me.id, candidate.id);
+    }
 }
 
 void Fold::on(NodeState& me, const Paused&)

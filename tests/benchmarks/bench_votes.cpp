@@ -2,6 +2,7 @@
 // What a frame of Votes costs at the end of a short and of a long run, in which one node is isolated.
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/trace/history.h"
 #include "ui/votes/votespainter.h"
 

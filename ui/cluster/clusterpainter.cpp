@@ -125,12 +125,12 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
         if (picture.labelled)
             drawLogMarks(painter, node);
     }
+    drawTransfer(painter, picture);
+    drawPackets(painter, picture, highlight);
     for (const SeatsShape& seats : picture.seats) {
         if (isExposed(seats.room.adjusted(-2, -2, 2, 2)))
             drawSeats(painter, seats, picture.typeScale);
     }
-    drawTransfer(painter, picture);
-    drawPackets(painter, picture, highlight);
     drawCrowns(painter, picture);
     drawClient(painter, picture);
     drawDrag(painter, picture, highlight);

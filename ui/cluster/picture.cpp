@@ -325,7 +325,7 @@ void addFocusLink(Picture& picture, const ClusterState& state, const scene::Scen
     const NodeShape* from = picture.node(isOfPacket ? scene.focus.from : scene.strip->request.from);
     const NodeShape* to = picture.node(isOfPacket ? scene.focus.to : scene.strip->request.to);
     if (from && to && from != to && !state.isCut(from->id, to->id))
-        picture.focusLink = FocusLink{linkIn(picture, *from, *to).centered(), from->term};
+        picture.focusLink = FocusLink{linkIn(picture, *from, *to), from->term};
 }
 
 void putNodes(Picture& picture, const Placement& placement, const Look& look)

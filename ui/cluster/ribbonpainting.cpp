@@ -3,6 +3,7 @@
 #include "ui/cluster/clusterpainter.h"
 
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <array>
@@ -92,10 +93,18 @@ void ClusterPainter::drawRibbons(QPainter& painter, const Picture& picture) cons
     const auto draw = hasHairlines(picture) && !m_shapesOnly ? drawRibbonAsLine : drawRibbon;
     for (const RibbonShape& ribbon : picture.ribbons)
         draw(painter, ribbon, m_theme.termColor(ribbon.term.value()), calm);
-    if (picture.focusLink) {
-        const QColor color = m_theme.termColor(picture.focusLink->term.value());
-        drawLink(painter, picture.focusLink->link, color, 2);
-        drawHead(painter, picture.focusLink->link, 1, color);
+    if (picture
+            .focusLink) { // It is a pale trail that widens toward the receiver, because an arrow is a vote.
+        const LinkShape& link = picture.focusLink->link;
+        const QPointF side =
+            QLineF::fromPolar(std::clamp(picture.radius * 0.2, 3.0, 7.0), 90 - link.bearing(1)).p2();
+        QPainterPath trail(link.start);
+        trail.quadTo(link.control + side / 2, link.end + side);
+        trail.lineTo(link.end - side);
+        trail.quadTo(link.control - side / 2, link.start);
+        QColor color = m_theme.termColor(picture.focusLink->term.value());
+        color.setAlphaF(0.3F);
+        painter.fillPath(trail, color);
     }
 }
 

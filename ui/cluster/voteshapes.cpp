@@ -26,6 +26,18 @@ LinkShape headOf(LinkShape lane, double share)
     return lane;
 }
 
+// An arrow from above ends at the flag, which would hide its head.
+LinkShape clearOf(const QRectF& flag, const LinkShape& lane)
+{
+    constexpr int parts = 100, shortest = 60;
+    for (int part = shortest; part < parts && !flag.isNull(); ++part) {
+        const double share = static_cast<double>(part) / parts;
+        if (flag.adjusted(-4, -4, 4, 4).contains(lane.at(share)))
+            return headOf(lane, share);
+    }
+    return lane;
+}
+
 LinkShape wayOf(const scene::VoteArrow& arrow, const LinkShape& lane, double radius)
 {
     constexpr double lostAt = 0.62;
@@ -92,7 +104,9 @@ void addVotes(Picture& picture, const scene::Scene& scene)
         const NodeShape* candidate = picture.node(arrow.candidate);
         if (voter != nullptr && candidate != nullptr)
             picture.votes.push_back(
-                {arrow, wayOf(arrow, linkIn(picture, *voter, *candidate), voter->radius)});
+                {arrow,
+                 wayOf(arrow, clearOf(candidate->flag(), linkIn(picture, *voter, *candidate)),
+                       voter->radius)});
     }
     if (scene.seats.empty())
         return;

@@ -15,7 +15,9 @@ namespace {
 // At scale 1.
 constexpr double panelMargin = 8;
 constexpr double tallHeader = 38, lowHeader = 22;
-constexpr double outcomeRow = 38;
+constexpr double outcomeRow = 38, lowOutcomeRow = 22;
+constexpr double lowestOfFew = 14; // A small cluster keeps all its rows in a low panel.
+constexpr std::size_t fewNodes = 9;
 constexpr double raceTitle = 32;
 constexpr double standingBars = 58; // with their names
 constexpr double lowestRow = 18, roomyRow = 26, tallestRow = 44;
@@ -44,13 +46,15 @@ void fitHeights(Geometry& geometry, const Theme& theme)
     } else if (forRows - theme.scaled(raceTitle + standingBars)
                >= std::min<double>(nodes, rowsBeforeRace) * theme.scaled(lowestRow)) {
         raceHeight = theme.scaled(raceTitle + standingBars);
-    } else { // The heading has one line, and the margin goes.
+    } else { // The heading and the outcome have one line each, and the margin goes.
         geometry.headerHeight = theme.scaled(lowHeader);
-        forRows += theme.scaled(tallHeader - lowHeader + panelMargin);
+        geometry.outcomeHeight = theme.scaled(lowOutcomeRow);
+        forRows += theme.scaled(tallHeader - lowHeader + outcomeRow - lowOutcomeRow + panelMargin);
     }
     forRows -= raceHeight;
-    geometry.rowHeight =
-        std::floor(std::clamp(forRows / nodes, theme.scaled(lowestRow), theme.scaled(tallestRow)));
+    geometry.rowHeight = std::floor(
+        std::clamp(forRows / nodes, theme.scaled(geometry.nodes <= fewNodes ? lowestOfFew : lowestRow),
+                   theme.scaled(tallestRow)));
     geometry.rows =
         std::min(geometry.nodes, static_cast<std::size_t>(std::max(1.0, forRows / geometry.rowHeight)));
     const double bottom = geometry.headerHeight + static_cast<double>(geometry.rows) * geometry.rowHeight

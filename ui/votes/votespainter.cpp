@@ -85,6 +85,11 @@ void drawOutcome(QPainter& painter, QRectF room, const VoteColumn& column, const
     const Pen pen{isQuiet ? FontRole::Small : FontRole::SmallStrong,
                   theme.color(isQuiet ? ColorRole::TextMuted : color)};
     room.adjust(theme.scaled(2), 0, -theme.scaled(2), 0);
+    if (outcome.kind != VoteOutcome::Kind::Won
+        && room.height() < 2 * QFontMetricsF(theme.font(pen.font)).height()) {
+        write(painter, room, outcome.words, pen, theme);
+        return;
+    }
     if (outcome.kind != VoteOutcome::Kind::Won) {
         painter.setFont(theme.font(pen.font));
         painter.setPen(pen.color);

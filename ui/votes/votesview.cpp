@@ -81,6 +81,11 @@ bool VotesView::moveTable()
 // Most frames move only the timers.
 void VotesView::onFrame()
 {
+    if (m_visited
+        && m_visited->first != m_session.state().n) { // The sentence would go on telling of that cell.
+        if (m_session.selected() == std::exchange(m_visited, std::nullopt)->second)
+            m_session.select({});
+    }
     if (!isVisible())
         return;
     const raft::trace::ClusterState& state = m_session.shownState();
@@ -266,6 +271,7 @@ void VotesView::selectItem(int item)
 {
     if (item < 0 || item >= cellCount())
         return;
+    m_visited.reset();
     m_selectedRow = placeOf(item).row;
     m_session.select(subjectOf(placeOf(item)));
     accessible::announce(this, item);
@@ -284,11 +290,13 @@ void VotesView::goTo(int item)
         place.row < column.cells.size() ? column.cells[place.row].event : column.outcome.event;
     const Subject subject = subjectOf(place);
     m_selectedRow = place.row;
+    m_visited.reset();
     if (m_leading == &m_session)
         m_session.seekEvent(event);
     else
         m_leading->seek(m_session.index().events().timeOf(event));
     m_session.select(subject);
+    m_visited.emplace(m_session.state().n, subject);
 }
 
 void VotesView::mousePressEvent(QMouseEvent* event)
@@ -324,16 +332,17 @@ void VotesView::wheelEvent(QWheelEvent* event)
     event->accept();
 }
 
-// Without a selection, any key begins at the newest outcome.
+// Without a selection, an arrow key begins at the last outcome in view.
 void VotesView::moveSelection(std::ptrdiff_t columns, std::ptrdiff_t rows)
 {
     if (m_grid.columns.empty())
         return;
-    const int item = selectedItem();
-    if (item < 0) {
+    const int selected = selectedItem();
+    if (selected < 0 && std::abs(columns + rows) == 1) {
         selectItem(cellCount() - 1);
         return;
     }
+    const int item = selected < 0 ? cellCount() - 1 : selected;
     const auto moved = [](std::size_t from, std::ptrdiff_t by, std::size_t last) {
         return static_cast<int>(std::clamp<std::ptrdiff_t>(static_cast<std::ptrdiff_t>(from) + by, 0,
                                                            static_cast<std::ptrdiff_t>(last)));

@@ -4,6 +4,7 @@
 #include <QWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "raftcore/analysis/why/selection.h"
+#include "raftcore/trace/store.h"
 #include "ui/accessible/items.h"
 #include "ui/theme/focusframe.h"
 #include "ui/theme/wheelturn.h"
@@ -44,6 +45,8 @@ protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    // The first click has moved the grid, so the second would hit another cell.
+    void mouseDoubleClickEvent(QMouseEvent* /*event*/) override { }
     void mouseMoveEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
@@ -89,6 +92,8 @@ private:
     QScrollBar* m_down;
     bool m_following = true;
     std::size_t m_selectedRow = 0; // Several cells of a column can have the same event.
+    std::optional<std::pair<std::uint64_t, Subject>>
+        m_visited; // the event that a click went to, and what it selected
     WheelSteps m_wheel;
     FocusFrame m_focusFrame;
 };

@@ -276,7 +276,11 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
             || lower.contains(m_context.panels.dock("packets"));
         const bool hasDiagnosis =
             !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
-        const int title = upper.first()->height() - m_logs.height();
+        const auto inFront = std::ranges::find_if_not(
+            upper, [](const QDockWidget* dock) { return DockTabs::isBehind(*dock); });
+        const QDockWidget* front =
+            inFront == upper.end() ? upper.first() : *inFront; // The others keep old sizes.
+        const int title = front->height() - front->widget()->height();
         // The state can be scrolled, so it gives way to the names in the logs.
         const int least = lower == QList{m_context.panels.dock("state")}
             ? std::max(m_logs.readableHeight(),

@@ -46,17 +46,16 @@ void SideView::follow()
         || !m_context.window.tabifiedDockWidgets(m_logs).contains(m_votes))
         return;
     const bool isAutomatic = m_chosen == nullptr && m_wanted == u"auto";
-    const bool wantsVotes = isAutomatic
-        ? session.isOpen()
+    const bool wantsVotes = isAutomatic ? session.isOpen()
             && ui::scene::isElectionInFocus(session.shownState(), session.playhead(),
                                             session.clusterTimeFor(timeToReadOutcome))
-        : m_chosen == m_votes || (m_chosen == nullptr && m_wanted == u"votes");
-    const QDockWidget* other = wantsVotes ? m_logs : m_votes;
+                                        : (m_chosen != nullptr ? m_chosen == m_votes : m_wanted == u"votes");
+    const auto [wanted, other] = wantsVotes ? std::pair(m_votes, m_logs) : std::pair(m_logs, m_votes);
     if (DockTabs::isBehind(*other)) // A third panel may be in front.
         return;
     const bool isInUse = other->widget()->underMouse() || other->isAncestorOf(m_context.window.focusWidget());
     if (!isAutomatic || !isInUse)
-        (wantsVotes ? m_votes : m_logs)->raise();
+        wanted->raise();
 }
 
 } // namespace app

@@ -290,11 +290,9 @@ void Workspaces::arrange()
             else if (hidesTheRest && !m_inActivity && !isTimeline)
                 panel.dock->hide();
         }
-        // Logs and Votes come together. Of panels that share a place, the first ends up in front.
-        if (m_mode == Mode::Usual && (wanted.contains(u"logs") || wanted.contains(u"votes"))) {
-            for (const char* id : {"logs", "votes"})
-                m_context.panels.dock(id)->show();
-        }
+        if (m_mode == Mode::Usual && wanted.contains(u"logs"))
+            m_context.panels.dock("votes")->show();
+        // Of panels that share a place, the first ends up in front.
         for (auto id = wanted.rbegin(); m_mode == Mode::Usual && id != wanted.rend(); ++id)
             m_context.panels.show(*id);
         m_behindTask = nullptr;

@@ -9,6 +9,9 @@
 #include <QFileInfo>
 #include <QSettings>
 
+#include <algorithm>
+#include <ranges>
+
 namespace app {
 
 namespace {
@@ -43,6 +46,11 @@ WantedLayout layoutOf(const raft::scenario::Scenario& lesson, WantedLayout::Time
     QStringList panels;
     for (const std::string& id : lesson.panels.value_or(std::vector<std::string>{"logs"}))
         panels << QString::fromStdString(id);
+    auto shows = lesson.steps | std::views::filter([](const auto& step) { return step.show.has_value(); });
+    const auto hasLogs = [](const auto& step) { return std::ranges::count(*step.show, "logs") > 0; };
+    if (panels.contains(u"votes") && !panels.contains(u"logs")
+        && (shows.empty() || std::ranges::any_of(shows, hasLogs)))
+        panels << QStringLiteral("logs");
     return {.isTemporary = true,
             .panels = panels,
             .timeline = timeline,

@@ -456,6 +456,11 @@ private:
         m_counted.memberChangesGivenUp += change.what == MembersChanging::What::GivenUp ? 1U : 0U;
         m_counted.memberChangesRefused += change.what == MembersChanging::What::Refused ? 1U : 0U;
     }
+    void count(const Violated& violation)
+    {
+        if (keepsTables())
+            m_votes.violated(violation, m_counted.events);
+    }
     void count(const RuleSwitched& rule) { noteRule(rule, m_counted.rulesOff); }
 
     // ---------------------------------------------------------------- clients

@@ -21,7 +21,9 @@ struct VoteFact {
         GrantReceived,
         DenialReceived,
         Won,
-        Followed // The voter heard from the candidate as the term's leader.
+        Followed, // The voter heard from the candidate as the term's leader.
+        Crashed,  // The candidate stopped while it ran.
+        Violated  // The monitor found a second vote of this voter, or without a voter a second leader.
     };
 
     std::uint64_t event = 0;

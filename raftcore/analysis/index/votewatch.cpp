@@ -84,6 +84,7 @@ void VoteWatch::take(const trace::Event& event, std::optional<Term> candidacy,
         return VoteFact{event.n, term, event.node, event.node, kind, isPre};
     };
     if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+        m_nodes[event.node].isCandidate = role->to == Role::Candidate;
         if (role->to == Role::PreCandidate && !role->term.isZero())
             begin(own(role->term.next(), Kind::Began, true), event.t, configuration, votesNeeded());
         else if (role->to == Role::Leader)
@@ -101,7 +102,10 @@ void VoteWatch::take(const trace::Event& event, std::optional<Term> candidacy,
     } else if (const auto* started = std::get_if<trace::Started>(&event.body)) {
         restart(event, *started);
     } else if (std::holds_alternative<trace::Stopped>(event.body)) {
-        m_nodes[event.node].absence = Kind::Down;
+        Node& node = m_nodes[event.node];
+        node.absence = Kind::Down;
+        if (std::exchange(node.isCandidate, false))
+            add(own(node.election.term, Kind::Crashed, false));
     } else if (std::holds_alternative<trace::Paused>(event.body)) {
         m_nodes[event.node].absence = Kind::Paused;
     } else if (std::holds_alternative<trace::Resumed>(event.body)) {
@@ -109,6 +113,14 @@ void VoteWatch::take(const trace::Event& event, std::optional<Term> candidacy,
     }
     if (candidacy)
         begin(own(*candidacy, Kind::Began, false), event.t, configuration, votesNeeded());
+}
+
+void VoteWatch::violated(const trace::Violated& violation, std::uint64_t event)
+{
+    const bool isOfVoter = violation.property == trace::Property::OneVote && !violation.nodes.empty();
+    if (!violation.term.isZero() && (isOfVoter || violation.property == trace::Property::ElectionSafety))
+        m_facts->push_back({event, violation.term, isOfVoter ? violation.nodes.front() : NodeId(), NodeId(),
+                            VoteFact::Kind::Violated});
 }
 
 void VoteWatch::sent(const Route& route)
@@ -140,8 +152,9 @@ void VoteWatch::ended(const Route& route, std::optional<LossCause> loss, std::ui
         if ((campaign.kinds[route.from] & bitOf(Kind::Denied)) != 0)
             add({event, campaign.term, route.from, route.to, Kind::DenialReceived, isPre});
     } else if (route.kind == AppendEntries || route.kind == Heartbeat || route.kind == InstallSnapshot) {
-        if (Term& followed = m_nodes[route.to].followed; route.term > followed) {
-            followed = route.term;
+        auto& followed = m_nodes[route.to].followed;
+        if (route.term >= followed.first && followed != std::pair(route.term, route.from)) {
+            followed = {route.term, route.from};
             add({event, route.term, route.to, route.from, Kind::Followed});
         }
     }

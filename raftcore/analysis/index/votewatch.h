@@ -22,6 +22,7 @@ public:
     // `candidacy` is the term whose election the event begins. The last two are those of the event's node.
     void take(const trace::Event& event, std::optional<Term> candidacy, const Configuration& configuration,
               const std::function<std::size_t()>& votesNeeded);
+    void violated(const trace::Violated& violation, std::uint64_t event);
     void sent(const Route& route);
     void ended(const Route& route, std::optional<LossCause> loss, std::uint64_t event);
 
@@ -36,7 +37,8 @@ private:
         std::optional<VoteFact::Kind> absence; // Down or Paused
         Campaign election, preVote;            // the latest of each
         std::vector<VoteFact> unsent;          // votes that no other node can know of
-        Term followed;
+        bool isCandidate = false;
+        std::pair<Term, NodeId> followed; // the latest leader that it has heard
     };
 
     Campaign& campaignOf(const NodeId& candidate, bool isPre);

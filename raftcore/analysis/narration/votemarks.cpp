@@ -183,7 +183,8 @@ bool isElectionInFocus(const ClusterState& state, raft::Time playhead, raft::Dur
     // A leader that serves clients is the news, whatever a stray candidate does.
     if (!state.requests.empty() || (!state.answers.empty() && state.answers.back().answeredAt > fresh))
         return false;
-    return hasCandidate || state.lastCampaignEnd > fresh;
+    const bool isLogBroken = !state.violations.empty() && !state.violations.back().index.isZero();
+    return hasCandidate || (state.lastCampaignEnd > fresh && !isLogBroken);
 }
 
 } // namespace ui::scene

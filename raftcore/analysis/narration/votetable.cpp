@@ -113,8 +113,7 @@ public:
         const std::vector<const Round*> rounds = column.isPre ? latestRounds(m_preVotes.at(key.term))
                                                               : std::vector{&m_terms.at(column.last).facts};
         const VoteTally all = tallyOf(rounds);
-        for (const NodeState& node : shown.nodes)
-            column.cells.push_back(cellIn(column, node.id, all));
+
         const VoteTally latest = rounds.size() > 1 ? tallyOf({rounds.back()}) : all;
         const bool isOpen = column.isCurrent && column.first == column.last;
         column.outcome = {.kind = outcomeOf(latest, isOpen),
@@ -122,6 +121,8 @@ public:
                           .event = latest.decidingEvent,
                           .subject = latest.subject()};
         addWords(column.outcome, latest, column);
+        for (const NodeState& node : shown.nodes)
+            column.cells.push_back(cellIn(column, node.id, all));
         return column;
     }
 

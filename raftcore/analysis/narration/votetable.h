@@ -38,6 +38,7 @@ struct VoteOutcome {
         TwoLeaders, // a violation
         Split,
         LogBehind,
+        CandidateDown,
         VotesLost,
         VotesLate,
         RequestsLost,

@@ -44,6 +44,8 @@ bool isSeenFrom(const NodeId& viewpoint, const VoteFact& fact)
     case Paused:
     case RequestLost:
     case GrantLost:
+    case Crashed:
+    case Violated:
         break;
     }
     return false;
@@ -62,6 +64,11 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
 {
     using enum VoteFact::Kind;
     using Fate = VoteAnswer::Fate;
+    if (fact.kind == Violated) {
+        if (!fact.voter.isEmpty() || winners.size() > 1)
+            (fact.voter.isEmpty() ? decidingEvent : voters[fact.voter].violation) = fact.event;
+        return;
+    }
     if (firstEvent == 0)
         firstEvent = fact.event;
     if (winners.empty())
@@ -120,8 +127,16 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
         break;
     case Won:
     case Followed:
-        if (std::ranges::count(winners, fact.candidate) == 0)
+        if (std::ranges::count(winners, fact.candidate) == 0) {
             winners.push_back(fact.candidate);
+            decidingEvent = fact.event;
+        }
+        break;
+    case Crashed:
+        if (canStillWin(fact.candidate))
+            crashed = fact.candidate;
+        break;
+    case Violated:
         break;
     }
 }
@@ -182,7 +197,7 @@ std::uint64_t VoteTally::subject() const
     return decidingEvent;
 }
 
-// A voter is out of reach if it has voted for another, has denied this one, is away, or has missed a request.
+// A voter is out of reach if it has voted for another, has denied this one, is down, or has missed a request.
 bool VoteTally::canStillWin(const NodeId& candidate) const
 {
     const auto isOutOfReach = [&candidate](const auto& each) {
@@ -190,7 +205,6 @@ bool VoteTally::canStillWin(const NodeId& candidate) const
         if (const VoteAnswer* answer = answerTo(candidate, record))
             return !answer->isGranted || answer->fate == VoteAnswer::Fate::Lost;
         return hasVoted(record) || record.silence == VoteCell::Kind::Down
-            || record.silence == VoteCell::Kind::Paused
             || (record.hasMissedRequest && record.silence != VoteCell::Kind::Asked);
     };
     return needed + static_cast<std::size_t>(std::ranges::count_if(voters, isOutOfReach)) <= voterCount;
@@ -219,6 +233,8 @@ VoteOutcome::Kind VoteTally::outcome(bool isOpen) const
         return Unknown;
     if (isOpen && std::ranges::any_of(running, [this](const NodeId& id) { return canStillWin(id); }))
         return Open;
+    if (crashed == running.front())
+        return CandidateDown;
     const std::size_t votes = votersFor(running.front()).size();
     switch (result()) {
     case Election::Result::VotesMissed:
@@ -263,6 +279,8 @@ VoteCell cellOf(const NodeId& voter, const VoterRecord& record, bool isPre)
         cell.kind = Twice;
     else
         cell.kind = std::ranges::count(cell.candidates, voter) > 0 ? Itself : Voted;
+    if (cell.kind == Twice)
+        cell.event = std::max(cell.event, record.violation);
     return cell;
 }
 

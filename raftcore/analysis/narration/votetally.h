@@ -20,6 +20,7 @@ struct VoteAnswer {
 struct VoterRecord {
     std::vector<VoteAnswer> answers{};                // the latest for each candidate, but a grant stands
     VoteCell::Kind silence = VoteCell::Kind::Unknown; // why it has no answer, as far as the facts say
+    std::uint64_t violation = 0;                      // the latest event that reports its vote
     bool hasMissedRequest = false;
     bool hasForgotten = false; // a vote that no other node knew of
     std::uint64_t event = 0;   // that shows the silence
@@ -29,8 +30,9 @@ struct VoteTally {
     std::map<raft::NodeId, VoterRecord> voters;
     std::vector<raft::NodeId> winners;
     std::size_t needed = 0, voterCount = 0; // as in VoteFact
+    raft::NodeId crashed;                   // a candidate that could still have won
     std::uint64_t firstEvent = 0;
-    std::uint64_t decidingEvent = 0; // the first victory, or else the latest fact
+    std::uint64_t decidingEvent = 0; // the latest victory or its violation, or else the latest fact
 
     // With a viewpoint, the facts are those that isSeenFrom() it.
     void add(const raft::index::VoteFact& fact, const raft::NodeId& viewpoint);

@@ -47,7 +47,7 @@ Text fewNames(const std::vector<NodeId>& nodes, const Text& separator)
                              : text::of(nodes.front());
 }
 
-Text wordsOf(const VoteCell& cell, const NodeId& voter, const VoteColumn& column)
+Text wordsOf(const VoteCell& cell, const NodeId& voter, const VoterRecord& record, const VoteColumn& column)
 {
     using enum VoteCell::Kind;
     const Text separator = isFolded(column) ? "/" : ", ";
@@ -55,13 +55,15 @@ Text wordsOf(const VoteCell& cell, const NodeId& voter, const VoteColumn& column
     case Unknown:
         return "?";
     case NotAsked:
-        return VotesTr::tr("not asked");
+        return column.outcome.kind == VoteOutcome::Kind::Open && !record.hasMissedRequest
+            ? VotesTr::tr("not asked yet")
+            : VotesTr::tr("not asked");
     case Asked:
         return VotesTr::tr("no answer");
     case Paused:
         return VotesTr::tr("paused");
     case Down:
-        return VotesTr::tr("down");
+        return record.hasForgotten && !isFolded(column) ? VotesTr::tr("vote undone") : VotesTr::tr("down");
     case Denied:
         return VotesTr::tr("denied %1", "a candidate").arg(fewNames(cell.candidates, separator));
     case Twice:
@@ -149,6 +151,9 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
     case LogBehind:
         return {VotesTr::tr("log is behind"),
                 VotesTr::tr("Too many voters have a log that is more up to date than the candidate's.")};
+    case CandidateDown:
+        return {VotesTr::tr("candidate crashed"),
+                VotesTr::tr("The best candidate went down while it could still win.")};
     case VotesLost:
         return {VotesTr::tr("votes lost"),
                 VotesTr::tr("Enough nodes voted for one candidate, but their replies were lost.")};
@@ -217,7 +222,7 @@ void addHeading(VoteColumn& column)
 void addWords(VoteCell& cell, const NodeId& voter, const VoterRecord& record, const VoteColumn& column)
 {
     constexpr std::size_t maxDenialsTold = 3;
-    cell.words = wordsOf(cell, voter, column);
+    cell.words = wordsOf(cell, voter, record, column);
     TextList sentences;
     if (isFolded(column) && cell.candidates.size() > 1) {
         sentences.push_back((cell.kind == VoteCell::Kind::Denied ? VotesTr::tr("%1 denied one or more of %2.")
@@ -252,11 +257,12 @@ void addWords(VoteOutcome& outcome, const VoteTally& tally, const VoteColumn& co
     for (const NodeId& candidate : isFolded(column) ? std::vector<NodeId>() : tally.candidates()) {
         const std::vector<NodeId> voters = tally.votersFor(candidate);
         if (!voters.empty() && sentences.size() <= maxCandidatesTold)
-            sentences.push_back(VotesTr::tr("For %1: %2.", "a candidate, its voters")
+            sentences.push_back(VotesTr::tr("Votes for %1: %2.", "a candidate, its voters")
                                     .arg(text::of(candidate), namesOf(voters)));
     }
     if (tally.needed > 0 && !isFolded(column))
-        sentences.push_back(VotesTr::tr("A candidate needs %1.", "a number of votes").arg(tally.needed));
+        sentences.push_back(
+            VotesTr::tr("It takes %n votes to win.", nullptr, static_cast<int>(tally.needed)));
     outcome.about = inPlace(column, sentences);
 }
 

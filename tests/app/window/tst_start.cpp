@@ -247,7 +247,7 @@ private Q_SLOTS:
     void eachWorkspaceKeepsItsLayout()
     {
         Program first(pausedLab);
-        QCOMPARE(first.panels(), "logs time");
+        QCOMPARE(first.panels(), "logs time votes");
         QVERIFY(first.run("view.why"));
         QVERIFY(first.run("view.workspace.faults"));
         QCOMPARE(first.panels(), "clients costs events faults logs members packets rules time tuning why");
@@ -257,9 +257,9 @@ private Q_SLOTS:
         Program second(pausedLab);
         QCOMPARE(second.panels(), "charts clients events inspector logs spacetime state time why");
         QVERIFY(second.run("view.workspace.learn"));
-        QCOMPARE(second.panels(), "logs time why");
+        QCOMPARE(second.panels(), "logs time votes why");
         QVERIFY(second.run("view.resetLayout"));
-        QCOMPARE(second.panels(), "logs time");
+        QCOMPARE(second.panels(), "logs time votes");
     }
 
     void learnShowsTheTimelineAfterTheTour()
@@ -286,7 +286,7 @@ private Q_SLOTS:
         Program program(pausedLab);
         QCOMPARE(program.panels(), "charts packets");
         QVERIFY(program.run("view.workspace.learn"));
-        QCOMPARE(program.panels(), "logs time");
+        QCOMPARE(program.panels(), "logs time votes");
         QVERIFY(program.run("view.workspace.faults"));
         QCOMPARE(program.panels(), "charts packets");
         QVERIFY(program.run("view.dock.outcomes"));

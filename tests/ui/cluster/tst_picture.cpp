@@ -162,7 +162,7 @@ private Q_SLOTS:
         NodeState& candidate = state.nodes[0];
         candidate.up = true;
         candidate.role = Role::Candidate;
-        candidate.votes = {{NodeId("S2"), VoteStanding::Granted}, {NodeId("S3"), VoteStanding::Refused}, {NodeId("S4")}};
+        candidate.votes = {{NodeId("S2"), VoteStanding::Granted}, {NodeId("S3"), VoteStanding::Refused, trace::Denial::LogBehind}, {NodeId("S4")}};
         const Picture picture = build(state, lookAt({720, 540}));
         QCOMPARE(picture.votes.size(), std::size_t(2));
         const LinkShape &vote = picture.votes[0].way, &denial = picture.votes[1].way;

@@ -2,6 +2,7 @@
 // The view Votes in the whole window.
 #include <QtTest>
 
+#include "app/window/scenarios/lessoncontroller.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/wholewindow.h"
 #include "tests/support/testclass.h"

@@ -332,7 +332,8 @@ private Q_SLOTS:
         room.window.addDockWidget(Qt::LeftDockWidgetArea, logs);
         QVERIFY(room.open("09-figure-8") && room.goTo(0));
         QVERIFY(legend->isHidden() && logs->width() > room.window.width() * 45 / 100);
-        QVERIFY(logs->height() >= room.picture.height());
+        QVERIFY(logs->geometry().bottom()
+                >= room.picture.mapTo(&room.window, room.picture.rect().bottomLeft()).y());
         QCOMPARE(room.story.width(), room.window.width());
         QVERIFY(room.window.actions().trigger("scenario.end") && legend->isVisible());
         QCOMPARE(room.window.dockWidgetArea(logs), Qt::LeftDockWidgetArea);

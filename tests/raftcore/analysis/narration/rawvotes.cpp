@@ -103,6 +103,10 @@ void RawVotes::take(const trace::Event& event)
     } else if (std::holds_alternative<trace::Stopped>(body)) {
         running.erase(event.node);
         campaigns.erase(event.node);
+        for (auto& [candidate, campaign] : campaigns) {
+            if (!campaign.isPre && !terms[campaign.term][event.node].sent.contains(candidate))
+                campaign.granted.erase(event.node); // The crash may undo it.
+        }
     } else if (std::holds_alternative<trace::Paused>(body)) {
         running.erase(event.node);
     } else if (std::holds_alternative<trace::Resumed>(body)) {

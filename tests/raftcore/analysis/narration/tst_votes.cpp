@@ -6,6 +6,7 @@
 #include "raftcore/analysis/narration/timerrace.h"
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/narration/votetable.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/narration/chaosrun.h"
@@ -413,6 +414,55 @@ private Q_SLOTS:
             {"until": {"after": "50ms"}, "do": [{"do": "time-out", "node": "S5"}]}, {"until": {"after": "50ms"}})");
         QCOMPARE(linesOf(behind, behind.last()).last(),
                  "2: down|denied S5|denied S5|denied S5|itself = log is behind");
+    }
+
+    void aCrashUndoesAVoteThatWasNeitherStoredNorSent()
+    {
+        IndexedRun run = played(
+            R"({"until": {"after": "5ms"}, "do": [{"do": "kill", "node": "S4"}, {"do": "kill", "node": "S5"},
+                {"do": "inflict", "fault": {"what": "stall-disk", "target": "S2"}}, {"do": "time-out", "node": "S1"}]},
+            {"until": {"after": "30ms"}, "do": [{"do": "kill", "node": "S2"}]},
+            {"until": {"after": "1ms"}, "do": [{"do": "start", "node": "S2"}]}, {"until": {"after": "2ms"}})");
+        QCOMPARE(linesOf(run, run.last()),
+                 QStringList{"1: itself|vote undone|for S1|down|down = too few votes"});
+        QCOMPARE(ui::scene::sceneOf(run.last(), {}).arrows.size(), 1U);
+    }
+
+    void aCandidateThatCrashesIsTheReason()
+    {
+        IndexedRun run = played(R"({"do": [{"do": "time-out", "node": "S1"}]},
+            {"until": {"after": "15ms"}, "do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "50ms"}})");
+        QCOMPARE(linesOf(run, run.last()),
+                 QStringList{"1: itself|for S1|for S1|for S1|for S1 = candidate crashed"});
+    }
+
+    void aSecondVoteAndASecondLeaderLeadToTheirViolations()
+    {
+        cluster::LabOptions options;
+        options.rules = rulesOf(RuleSet::Basic);
+        options.rules.set(Rule::OneVoteATerm, false);
+        options.electionsByHand = true;
+        options.jitter = {};
+        options.schedule = {{1ms, cluster::command::CutLink{NodeId("S1"), NodeId("S2")}, {}},
+                            {1ms, cluster::command::CutLink{NodeId("S2"), NodeId("S1")}, {}},
+                            {2ms, cluster::command::TimeOutNode{NodeId("S1")}, {}},
+                            {3ms, cluster::command::TimeOutNode{NodeId("S2")}, {}}};
+        std::vector<std::unique_ptr<cluster::EventObserver>> monitors;
+        monitors.push_back(std::make_unique<scenario::MonitorObserver>());
+        cluster::Lab lab(options, std::move(monitors));
+        lab.runUntil(Time(100ms));
+        IndexedRun run(lab.trace());
+        QCOMPARE(linesOf(run, run.last()),
+                 QStringList{"1: itself|itself|for S1 + S2|for S1 + S2|for S1 + S2 = leaders: S1 + S2"});
+        VoteTable table;
+        const VoteColumn column = columnsOf(table, run, run.last()).front();
+        for (const std::uint64_t n : {column.outcome.subject, column.cells[2].event}) {
+            trace::Event event;
+            QVERIFY(run.store->read(n, event) && std::holds_alternative<trace::Violated>(event.body));
+        }
+        const ClusterState known =
+            ui::scene::stateKnownFrom({NodeId("S5")}, run.last(), run.store->header(), run.last().t);
+        QVERIFY(linesOf(run, known).front().endsWith("= leaders: S1 + S2"));
     }
 
     void hundredsOfAlikeTermsAreOneColumn()
