@@ -250,8 +250,8 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
         const int wanted = showsSource  ? share(34, 620)
             : isAnalyze || hasInspector ? share(26, 520)
                                         : std::max(scaled(240), share(21, 380));
-        widths << std::max(wanted,
-                           std::min(m_context.panels.tabs().widthOfTabs(*left.first()), share(30, 620)));
+        widths << std::max(
+            wanted, std::min(m_context.panels.tabs().sizeOfTabs(*left.first()).width(), share(30, 620)));
     }
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {
@@ -276,11 +276,8 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
             || lower.contains(m_context.panels.dock("packets"));
         const bool hasDiagnosis =
             !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
-        const auto inFront = std::ranges::find_if_not(
-            upper, [](const QDockWidget* dock) { return DockTabs::isBehind(*dock); });
-        const QDockWidget* front =
-            inFront == upper.end() ? upper.first() : *inFront; // The others keep old sizes.
-        const int title = front->height() - front->widget()->height();
+        const int tabs = m_context.panels.tabs().sizeOfTabs(*upper.first()).height();
+        const int title = tabs > 0 ? tabs : upper.first()->height() - upper.first()->widget()->height();
         // The state can be scrolled, so it gives way to the names in the logs.
         const int least = lower == QList{m_context.panels.dock("state")}
             ? std::max(m_logs.readableHeight(),

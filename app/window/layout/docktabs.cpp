@@ -95,15 +95,15 @@ void DockTabs::settle()
     }
 }
 
-int DockTabs::widthOfTabs(const QDockWidget& dock) const
+QSize DockTabs::sizeOfTabs(const QDockWidget& dock) const
 {
     for (QTabBar* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
         for (int tab = 0; bar->isVisible() && tab < bar->count(); ++tab) {
             if (dockOf(*bar, tab) == &dock)
-                return uncrowdedWidthOf(*bar);
+                return {uncrowdedWidthOf(*bar), bar->height()};
         }
     }
-    return 0;
+    return {0, 0};
 }
 
 QDockWidget* DockTabs::dockOf(const QTabBar& bar, int tab) const

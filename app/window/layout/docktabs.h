@@ -26,8 +26,8 @@ public:
     void settleSoon() { m_settle.start(); } // the tabs come after the layout
 
     void settle();
-    // The width of the dock's row of tabs at their usual spacing, or 0 if the dock has no tab.
-    int widthOfTabs(const QDockWidget& dock) const;
+    // The size of the dock's row of tabs at their usual spacing, or 0 if the dock has no tab.
+    QSize sizeOfTabs(const QDockWidget& dock) const;
     static bool isBehind(const QDockWidget& dock) { return !dock.isHidden() && dock.widget()->isHidden(); }
 
 Q_SIGNALS:

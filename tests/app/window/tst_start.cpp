@@ -250,7 +250,8 @@ private Q_SLOTS:
         QCOMPARE(first.panels(), "logs time votes");
         QVERIFY(first.run("view.why"));
         QVERIFY(first.run("view.workspace.faults"));
-        QCOMPARE(first.panels(), "clients costs events faults logs members packets rules time tuning votes why");
+        QCOMPARE(first.panels(),
+                 "clients costs events faults logs members packets rules time tuning votes why");
         QVERIFY(first.run("view.workspace.analyze"));
         first.window.close();
 

@@ -420,7 +420,7 @@ private Q_SLOTS:
     {
         IndexedRun run = played(
             R"({"until": {"after": "5ms"}, "do": [{"do": "kill", "node": "S4"}, {"do": "kill", "node": "S5"},
-                {"do": "inflict", "fault": {"what": "stall-disk", "target": "S2"}}, {"do": "time-out", "node": "S1"}]},
+                {"do": "stall-disk", "node": "S2"}, {"do": "lose-writes", "node": "S2"}, {"do": "time-out", "node": "S1"}]},
             {"until": {"after": "30ms"}, "do": [{"do": "kill", "node": "S2"}]},
             {"until": {"after": "1ms"}, "do": [{"do": "start", "node": "S2"}]}, {"until": {"after": "2ms"}})");
         QCOMPARE(linesOf(run, run.last()),
