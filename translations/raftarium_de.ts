@@ -6111,6 +6111,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Shows a large picture with the logs or the votes.</source>
         <translation>Zeigt ein großes Bild mit den Logs oder den Stimmen.</translation>
     </message>
+    <message>
+        <source>Why answers only about the run on the left.</source>
+        <translation>„Warum“ antwortet nur zum linken Lauf.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>

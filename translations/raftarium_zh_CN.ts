@@ -6103,6 +6103,10 @@ The file may have been moved or changed since the import.</source>
         <source>Shows a large picture with the logs or the votes.</source>
         <translation>显示大幅集群图，以及日志或投票。</translation>
     </message>
+    <message>
+        <source>Why answers only about the run on the left.</source>
+        <translation>“为什么”只回答左侧运行的问题。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>

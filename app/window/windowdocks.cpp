@@ -247,6 +247,7 @@ QWidget* MainWindow::makeVotes()
     Comparison* comparison = &m_branches->comparison();
     m_votes = new ui::VotesView(m_session, m_themes, both);
     auto* other = new ui::VotesView(comparison->otherSession(), m_themes, both);
+    other->setObjectName(QStringLiteral("otherVotes"));
     other->followPlayheadOf(m_session);
     other->hide();
     sides->addWidget(m_votes, 1);

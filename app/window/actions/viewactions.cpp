@@ -126,7 +126,13 @@ void declareViewActions(const WindowContext& context, Languages& languages, cons
     menu.action("view.why", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "Ask why"), QT_TRANSLATE_NOOP("app::actions", "Explains the selected item, or what is blocking the cluster."))
         .keys({QKeySequence(Qt::Key_W)})
-        .does([&] { askWhy(context); });
+        .does([&] {
+            const QWidget* focus = context.window.focusWidget();
+            if (focus != nullptr && focus->objectName() == u"otherVotes")
+                context.say(Tr::tr("Why answers only about the run on the left."));
+            else
+                askWhy(context);
+        });
     menu.action("view.nextPanel", "arrow-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next panel"), QT_TRANSLATE_NOOP("app::actions", "Moves the keyboard focus to the next panel."))
         .keys({QKeySequence(Qt::Key_F6)})

@@ -134,7 +134,7 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
         break;
     case Crashed:
         if (canStillWin(fact.candidate))
-            crashed = fact.candidate;
+            crash = fact;
         break;
     case Violated:
         break;
@@ -189,6 +189,8 @@ std::vector<NodeId> VoteTally::deniers(Denial denial) const
 
 std::uint64_t VoteTally::subject() const
 {
+    if (crash && outcome(false) == VoteOutcome::Kind::CandidateDown)
+        return crash->event;
     for (const NodeId& candidate : winners.empty() ? candidates() : std::vector<NodeId>()) {
         const auto own = voters.find(candidate);
         if (const VoteAnswer* vote = own != voters.end() ? answerTo(candidate, own->second) : nullptr)
@@ -204,7 +206,7 @@ bool VoteTally::canStillWin(const NodeId& candidate) const
         const VoterRecord& record = each.second;
         if (const VoteAnswer* answer = answerTo(candidate, record))
             return !answer->isGranted || answer->fate == VoteAnswer::Fate::Lost;
-        return hasVoted(record) || record.silence == VoteCell::Kind::Down
+        return hasVoted(record) || (record.silence == VoteCell::Kind::Down && !record.hasForgotten)
             || (record.hasMissedRequest && record.silence != VoteCell::Kind::Asked);
     };
     return needed + static_cast<std::size_t>(std::ranges::count_if(voters, isOutOfReach)) <= voterCount;
@@ -233,7 +235,7 @@ VoteOutcome::Kind VoteTally::outcome(bool isOpen) const
         return Unknown;
     if (isOpen && std::ranges::any_of(running, [this](const NodeId& id) { return canStillWin(id); }))
         return Open;
-    if (crashed == running.front())
+    if (crash && crash->candidate == running.front())
         return CandidateDown;
     const std::size_t votes = votersFor(running.front()).size();
     switch (result()) {

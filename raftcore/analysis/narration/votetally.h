@@ -29,8 +29,8 @@ struct VoterRecord {
 struct VoteTally {
     std::map<raft::NodeId, VoterRecord> voters;
     std::vector<raft::NodeId> winners;
-    std::size_t needed = 0, voterCount = 0; // as in VoteFact
-    raft::NodeId crashed;                   // a candidate that could still have won
+    std::size_t needed = 0, voterCount = 0;     // as in VoteFact
+    std::optional<raft::index::VoteFact> crash; // of a candidate that could still have won
     std::uint64_t firstEvent = 0;
     std::uint64_t decidingEvent = 0; // the latest victory or its violation, or else the latest fact
 

@@ -146,6 +146,8 @@ private Q_SLOTS:
         for (const ui::VotesView* view : m_shown->window.findChildren<ui::VotesView*>())
             QTRY_VERIFY(view->isVisible() && view->itemName(2).contains("S3 voted for S4."));
         QCOMPARE(m_shown->window.findChildren<ui::VotesView*>().size(), 2);
+        m_shown->window.findChildren<ui::VotesView*>().last()->setFocus();
+        QVERIFY(m_shown->run("view.why") && m_shown->dock("why").isHidden()); // It knows only the left run.
     }
 
     void aLessonChoosesTheView()

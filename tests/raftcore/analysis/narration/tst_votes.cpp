@@ -424,7 +424,7 @@ private Q_SLOTS:
             {"until": {"after": "30ms"}, "do": [{"do": "kill", "node": "S2"}]},
             {"until": {"after": "1ms"}, "do": [{"do": "start", "node": "S2"}]}, {"until": {"after": "2ms"}})");
         QCOMPARE(linesOf(run, run.last()),
-                 QStringList{"1: itself|vote undone|for S1|down|down = too few votes"});
+                 QStringList{"1: itself|vote undone|for S1|down|down = 2 of 3 votes"});
         QCOMPARE(ui::scene::sceneOf(run.last(), {}).arrows.size(), 1U);
     }
 
@@ -434,6 +434,10 @@ private Q_SLOTS:
             {"until": {"after": "15ms"}, "do": [{"do": "kill", "node": "S1"}]}, {"until": {"after": "50ms"}})");
         QCOMPARE(linesOf(run, run.last()),
                  QStringList{"1: itself|for S1|for S1|for S1|for S1 = candidate crashed"});
+        VoteTable table;
+        trace::Event subject;
+        QVERIFY(run.store->read(columnsOf(table, run, run.last()).front().outcome.subject, subject));
+        QVERIFY(std::holds_alternative<trace::Stopped>(subject.body));
     }
 
     void aSecondVoteAndASecondLeaderLeadToTheirViolations()
