@@ -231,9 +231,13 @@ bool bearsOnQuestion(In s, const Event& event)
         return entry && entry->node == event.node && snapshot->index >= entry->index;
     if (const auto* rise = s.as<TermChanged>(event.n))
         return rise->to == s.node(event.node).currentTerm;
-    if (const auto* vote = s.as<VoteDecided>(event.n); vote && asked && s.as<VoteDecided>(asked->n))
-        return vote->granted && event.n < asked->n && event.node == s.event(asked->n).node
-            && vote->term == s.as<VoteDecided>(asked->n)->term;
+    if (const auto* vote = s.as<VoteDecided>(event.n); vote && asked && s.as<VoteDecided>(asked->n)) {
+        const VoteDecided& first = *s.as<VoteDecided>(asked->n);
+        const bool isRelated = s.question.ask == ui::why::Ask::FailedElection
+            ? event.n > asked->n && vote->candidate == first.candidate && vote->pre == first.pre
+            : vote->granted && event.n < asked->n && event.node == s.event(asked->n).node;
+        return isRelated && vote->term == first.term;
+    }
     // These change who can lead, and so bear on any question.
     return raft::index::EventClass{event.body.index()}
         .is<RoleChanged, VoteDecided, Started, Resumed, DiskChanged, FaultBegan, FaultHealed, CommandGiven,
