@@ -129,7 +129,7 @@ void VoteWatch::sent(const Route& route)
         return;
     const NodeId& candidate = route.kind == MessageKind::RequestVote ? route.from : route.to;
     std::erase_if(m_nodes[route.from].unsent, [&](const VoteFact& vote) {
-        return vote.term < route.term || (vote.term == route.term && vote.candidate == candidate);
+        return vote.term == route.term && vote.candidate == candidate;
     });
 }
 

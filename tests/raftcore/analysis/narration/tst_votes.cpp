@@ -273,7 +273,10 @@ private Q_SLOTS:
         std::set<VoteCell::Kind> cells;
         std::set<VoteOutcome::Kind> outcomes;
         bool hasFold = false;
-        for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed) {
+        constexpr std::uint64_t rareSeed =
+            263; // A node loses an unsent vote after it has spoken in a later term.
+        for (std::uint64_t i = 0; i <= seeds() && !QTest::currentTestFailed(); ++i) {
+            const std::uint64_t seed = i == 0 ? rareSeed : i;
             IndexedRun run(test::chaosRun(seed, rulesFor(seed)));
             VoteTable table;
             watchElections(run, [&](const ClusterState& state, RawVotes& raw) {
