@@ -93,8 +93,8 @@ void ClusterPainter::drawRibbons(QPainter& painter, const Picture& picture) cons
     const auto draw = hasHairlines(picture) && !m_shapesOnly ? drawRibbonAsLine : drawRibbon;
     for (const RibbonShape& ribbon : picture.ribbons)
         draw(painter, ribbon, m_theme.termColor(ribbon.term.value()), calm);
-    if (picture
-            .focusLink) { // It is a pale trail that widens toward the receiver, because an arrow is a vote.
+    // The way of the message in focus is a pale trail that widens toward the receiver, because an arrow is a vote.
+    if (picture.focusLink) {
         const LinkShape& link = picture.focusLink->link;
         const QPointF side =
             QLineF::fromPolar(std::clamp(picture.radius * 0.2, 3.0, 7.0), 90 - link.bearing(1)).p2();

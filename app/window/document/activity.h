@@ -34,10 +34,8 @@ public:
     Q_DISABLE_COPY_MOVE(Activity)
 
     [[nodiscard]] virtual WantedLayout wantedLayout() const { return {}; }
-    [[nodiscard]] virtual QString wantedView() const
-    {
-        return wantedLayout().view;
-    } // A lesson's steps change it.
+    // A lesson's steps change it.
+    [[nodiscard]] virtual QString wantedView() const { return wantedLayout().view; }
     virtual void end() { } // Its run is still there.
 
     virtual void followEdit() { } // It is called after each edit, before the next two.

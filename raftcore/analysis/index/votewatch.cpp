@@ -51,7 +51,7 @@ void VoteWatch::add(const VoteFact& fact)
 void VoteWatch::begin(VoteFact own, Time now, const Configuration& configuration, std::size_t needed)
 {
     Campaign& campaign = campaignOf(own.candidate, own.isPre);
-    if (campaign.term == own.term && campaign.began == now) // The new role and the own vote both tell of it.
+    if (campaign.term == own.term && campaign.began == now) // Its new role and its vote both report it.
         return;
     campaign = {own.term, now, {}};
     own.needed = static_cast<std::uint16_t>(needed);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/timerrace.h"
 
+#include "raftcore/trace/faultof.h"
+
 #include <algorithm>
 
 namespace ui::scene {
@@ -13,14 +15,6 @@ namespace {
 struct RaceTr {
     RAFT_TR_CONTEXT(ui::Votes)
 };
-
-bool isTimerHeld(const NodeState& node, const ClusterState& state)
-{
-    return std::ranges::any_of(state.faults, [&node](const raft::trace::ActiveFault& active) {
-        const auto* hold = std::get_if<raft::trace::fault::HoldTimer>(&active.fault);
-        return hold != nullptr && hold->node == node.id;
-    });
-}
 
 // Empty if the node's timer runs.
 Text obstacleToTimer(const NodeState& node, const ClusterState& state)
@@ -35,7 +29,8 @@ Text obstacleToTimer(const NodeState& node, const ClusterState& state)
         return RaceTr::tr("leader: its heartbeats reset the other timers");
     if (!node.electionTimer)
         return RaceTr::tr("no timer");
-    return isTimerHeld(node, state) ? RaceTr::tr("timer held") : Text();
+    const bool isHeld = raft::trace::faultOf<raft::trace::fault::HoldTimer>(state, node.id) != nullptr;
+    return isHeld ? RaceTr::tr("timer held") : Text();
 }
 
 } // namespace

@@ -140,9 +140,7 @@ std::vector<VoteArrow> arrowsOf(const ClusterState& state, const Focus& focus, b
 
 Text about(const VoteArrow& arrow)
 {
-    const Text vote =
-        (arrow.isPre ? VoteMarksTr::tr("%1 would vote for %2.") : VoteMarksTr::tr("%1 voted for %2."))
-            .arg(text::of(arrow.voter), text::of(arrow.candidate));
+    const Text vote = voteSentence(arrow.voter, arrow.candidate, arrow.isPre);
     switch (arrow.kind) {
     case VoteArrow::Kind::Cast:
         return text::twoSentences(vote, VoteMarksTr::tr("Its reply is not known to have arrived."));

@@ -82,7 +82,7 @@ public:
     // From a node's viewpoint, it has only what that node has seen. Returns whether it has passed any votes.
     bool moveTo(const raft::index::RunIndex& run, const raft::trace::ClusterState& shown);
     [[nodiscard]] std::size_t size() const;
-    // The last move has left so many columns at the beginning as they were, except for which of them are current.
+    // How many columns, from the first, the last move left unchanged. Only `isCurrent` may differ in them.
     [[nodiscard]] std::size_t unchangedCount() const;
     [[nodiscard]] VoteColumn column(std::size_t position, const raft::trace::ClusterState& shown) const;
     [[nodiscard]] Text emptyNotice() const; // in place of the columns, if there are none

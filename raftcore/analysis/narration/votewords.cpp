@@ -86,8 +86,7 @@ Text sentenceOf(const NodeId& voter, const VoteAnswer& answer, bool isPre)
     if (answer.candidate == voter)
         return (isPre ? VotesTr::tr("%1 asked for pre-votes.") : VotesTr::tr("%1 voted for itself."))
             .arg(text::of(voter));
-    const Text vote = (isPre ? VotesTr::tr("%1 would vote for %2.") : VotesTr::tr("%1 voted for %2."))
-                          .arg(text::of(voter), text::of(answer.candidate));
+    const Text vote = voteSentence(voter, answer.candidate, isPre);
     return answer.fate == VoteAnswer::Fate::Lost
         ? text::twoSentences(vote, VotesTr::tr("Its reply was lost."))
         : vote;
@@ -175,6 +174,12 @@ std::pair<Text, Text> wordsOf(const VoteOutcome& outcome, const VoteTally& tally
 }
 
 } // namespace
+
+Text voteSentence(const NodeId& voter, const NodeId& candidate, bool isPre)
+{
+    return (isPre ? VotesTr::tr("%1 would vote for %2.") : VotesTr::tr("%1 voted for %2."))
+        .arg(text::of(voter), text::of(candidate));
+}
 
 Text denialSentence(const NodeId& voter, const NodeId& candidate, Denial denial, bool isPre)
 {

@@ -6,6 +6,7 @@
 // What the cells and the outcomes of a VoteColumn say.
 namespace ui::scene {
 
+Text voteSentence(const raft::NodeId& voter, const raft::NodeId& candidate, bool isPre);
 Text denialSentence(const raft::NodeId& voter, const raft::NodeId& candidate, raft::trace::Denial denial,
                     bool isPre);
 

@@ -8,6 +8,7 @@
 #include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/predictions.h"
 #include "raftcore/analysis/why/start.h"
+#include "raftcore/trace/faultof.h"
 
 #include <algorithm>
 

@@ -124,15 +124,6 @@ std::vector<raft::NodeId> votersOf(const raft::Configuration& configuration); //
 
 // What keeps messages from coming through from one node to the other; null when nothing does.
 const raft::trace::ActiveFault* blockOf(const raft::trace::ClusterState& state, const raft::NodeId& from, const raft::NodeId& to);
-template <class Kind>
-const raft::trace::ActiveFault* faultOf(const raft::trace::ClusterState& state, const raft::NodeId& node)
-{
-    for (const raft::trace::ActiveFault& active : state.faults) {
-        if (const auto* fault = std::get_if<Kind>(&active.fault); fault && fault->node == node)
-            return &active;
-    }
-    return nullptr;
-}
 
 Text nodesInRows(const std::vector<raft::NodeId>& list); // "S1, S3"; of many in a row the ends only, "S1–S25"
 void addSentence(Text& text, const Text& sentence);

@@ -6,6 +6,7 @@
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/unseating.h"
 #include "raftcore/trace/leadership.h"
+#include "raftcore/trace/faultof.h"
 
 #include <algorithm>
 

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/evidence.h"
+#include "raftcore/trace/faultof.h"
 #include "raftcore/trace/leadership.h"
 
 #include <algorithm>

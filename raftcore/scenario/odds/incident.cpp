@@ -12,6 +12,7 @@
 #include "raftcore/scenario/odds/obstacles.h"
 #include "raftcore/scenario/odds/repair.h"
 #include "raftcore/scenario/odds/startingdisks.h"
+#include "raftcore/trace/faultof.h"
 
 #include <algorithm>
 
@@ -257,7 +258,7 @@ private:
         }
         for (const trace::NodeState& node :
              m_at.start.nodes) { // A failed disk stops a node without such a fault.
-            if (!node.up && ui::why::faultOf<fault::Down>(m_at.start, node.id) == nullptr)
+            if (!node.up && trace::faultOf<fault::Down>(m_at.start, node.id) == nullptr)
                 m_made.steps.push_back({{}, command::KillNode{node.id}});
         }
     }

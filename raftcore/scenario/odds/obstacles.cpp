@@ -5,6 +5,7 @@
 
 #include "raftcore/analysis/why/predictions.h"
 #include "raftcore/consensus/changedlines.h"
+#include "raftcore/trace/faultof.h"
 
 #include <algorithm>
 
@@ -65,7 +66,7 @@ public:
     [[nodiscard]] Reason reasonOf(const NodeId& id, const ClusterState& state) const
     {
         const NodeState* node = state.node(id);
-        if (node == nullptr || ui::why::faultOf<fault::HoldTimer>(state, id) != nullptr)
+        if (node == nullptr || trace::faultOf<fault::HoldTimer>(state, id) != nullptr)
             return Reason::Own;
         const index::Judge judge(state);
         const index::Ruling ruling = judge.canWin(*node);
@@ -158,7 +159,7 @@ std::set<Time> timesOfChanges(const Incident& incident, const Moments& moments,
 Text obstacleWords(const NodeId& id, const ui::why::Evidence& evidence, const ClusterState& state)
 {
     ui::why::Draft draft(evidence);
-    const trace::ActiveFault* held = ui::why::faultOf<fault::HoldTimer>(state, id);
+    const trace::ActiveFault* held = trace::faultOf<fault::HoldTimer>(state, id);
     if (held != nullptr && ui::why::isRunning(state.node(id)))
         tellFault(draft, held->fault);
     else
