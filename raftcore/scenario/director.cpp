@@ -215,12 +215,15 @@ void Director::reach(const Step& step, raft::Time now)
         m_show = step.show;
     if (!step.view.empty())
         m_view = step.view;
+    if (!step.stage.empty())
+        m_stage = step.stage;
     const bool isBefore = m_before && m_before->first == m_state.t;
     if (!step.before.empty() && !isBefore)
         fail(step.line, ErrorText::tr("“before” names the event “%1”, but there is none at this instant").arg(step.before));
     if (isTold(step, m_variant)) {
         m_moments.push_back({m_step, isBefore ? m_before->second - 1 : m_state.n, isBefore ? m_state.t : now, step.caption, step.why, namesIn(wordsOf(step)), m_show, resolveAll(step.highlight, m_state, m_names)});
         m_moments.back().view = m_view;
+        m_moments.back().stage = m_stage;
         if (const auto found = step.seeAs.isEmpty() ? std::nullopt : resolve(step.seeAs, m_state, m_names))
             m_moments.back().seeAs = *found;
         else if (!step.seeAs.isEmpty())

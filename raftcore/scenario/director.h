@@ -22,6 +22,7 @@ struct Moment {
     NodeId seeAs{};
     std::vector<std::vector<NodeId>> majorities{};
     std::string view{}; // in force at this step; empty unless a step has named one
+    std::string stage{}; // of stageNames; empty until a step names one
 };
 std::string filled(std::string text, const std::map<std::string, std::string>& names);
 
@@ -90,7 +91,7 @@ private:
     std::vector<Counter> m_counters;
     std::unordered_map<const Condition*, std::size_t> m_counterOf;
     std::optional<std::vector<std::string>> m_show;
-    std::string m_view;
+    std::string m_view, m_stage;
     std::size_t m_step = 0;
     raft::Time m_stepBegan{};
     const Step* m_repeated = nullptr; // the previous step, if it has `every`

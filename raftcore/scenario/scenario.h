@@ -53,6 +53,8 @@ inline constexpr std::array<std::string_view, 17> panelNames{"logs", "votes", "t
 inline constexpr std::array<std::string_view, 9> partNames{"nodes", "roles", "terms", "timers", "votes", "logs", "messages", "heartbeats", "values"};
 // What a step can show beside the picture. "auto" is the votes while an election is the focus, and else the logs.
 inline constexpr std::array<std::string_view, 3> viewNames{"auto", "logs", "votes"};
+// The views that can take the stage, which is the middle of the window.
+inline constexpr std::array<std::string_view, 4> stageNames{"cluster", "logs", "votes", "messages"};
 
 struct Step {
     In in;
@@ -78,6 +80,7 @@ struct Step {
     std::vector<std::vector<NodeId>> majorities{}; // none or two, which the picture outlines during this caption
     std::vector<std::vector<std::string>> sheet{}; // lists that take the picture's place; each begins with its heading
     std::string view{}; // of viewNames; it lasts until a later step names another
+    std::string stage{}; // of stageNames; likewise
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

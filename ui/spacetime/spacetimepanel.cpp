@@ -162,6 +162,14 @@ void SpaceTimePanel::fillFilters()
         add(terms, tr("Term %1").arg(found[i]), now.term == found[i], [term = found[i]](Filter& filter) { filter.term = term; });
 }
 
+void SpaceTimePanel::lendBar(QBoxLayout* row)
+{
+    if (row != nullptr)
+        row->addWidget(m_bar, 1);
+    else
+        qobject_cast<QBoxLayout*>(layout())->insertWidget(0, m_bar);
+}
+
 void SpaceTimePanel::toggleDirection()
 {
     m_view->setDirection(m_view->direction() == Direction::Rightwards ? Direction::Downwards : Direction::Rightwards);

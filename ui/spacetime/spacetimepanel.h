@@ -8,6 +8,7 @@
 #include <functional>
 #include <vector>
 
+class QBoxLayout;
 class QLabel;
 class QMenu;
 class QToolButton;
@@ -23,6 +24,7 @@ public:
 
     SpaceTimeView* view() const { return m_view; }
     void toggleDirection();
+    void lendBar(QBoxLayout* row); // Its buttons go to the end of that row, or back if it is null.
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:

@@ -16,7 +16,7 @@ enum class Milestone : std::uint8_t { None, Term, Election, Leader, Commit };
 
 // How the views present an event. The index stores these values without interpreting them.
 struct Label {
-    std::uint8_t category = 0, weight = 0, mark = 0;
+    std::uint8_t category = 0, weight = 0, mark = 0, fold = 0;
     bool isRepeat = false;
     std::bitset<128> rules{};
     trace::StepPart step = trace::StepPart::None;
