@@ -347,7 +347,7 @@ private:
     void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "view", "highlight", "try", "keep", "every", "before", "seeAs", "majorities", "sheet"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "view", "stage", "highlight", "try", "keep", "every", "before", "seeAs", "majorities", "sheet"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -359,6 +359,8 @@ private:
         words(json, "show", partNames, step.show);
         if (const Json* view = trace::find(json, "view"))
             step.view = viewNames[choice(json, "view", *view, viewNames)];
+        if (const Json* stage = trace::find(json, "stage"))
+            step.stage = stageNames[choice(json, "stage", *stage, stageNames)];
         list(json, "highlight", mostItems, [&](const Json& item) { nodeItem(json, "highlight", item, step.highlight.emplace_back()); });
         lists(json, "majorities", step.majorities, [&](const Json& item, NodeId& node) { nodeItem(json, "majorities", item, node); });
         if (!step.majorities.empty() && step.majorities.size() != 2)

@@ -152,6 +152,7 @@ std::string written(const Step& step)
     if (step.show)
         json.raw("show", quotedList(*step.show));
     json.text("view", step.view);
+    json.text("stage", step.stage);
     if (!step.highlight.empty())
         json.raw("highlight", quotedNodes(step.highlight));
     json.text("seeAs", step.seeAs.view());

@@ -195,6 +195,7 @@ private:
         run.playhead = timeIn(about, "playheadUs");
         run.event = countIn(about, "event");
         run.rate = about.value(u"rate").toDouble(1);
+        run.stage = about.value(u"stage").toString();
         run.file = about.value(u"file").toString();
         run.activity = about.value(u"activity").toString().toUtf8();
         if (!endPart() || run.shown == 0 || run.shown > count || run.compared > count)

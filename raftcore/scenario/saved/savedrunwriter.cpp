@@ -107,6 +107,8 @@ public:
                         {QStringLiteral("playheadUs"), jsonOf(m_run.playhead.count())},
                         {QStringLiteral("event"), jsonOf(m_run.event)},
                         {QStringLiteral("rate"), m_run.rate}};
+        if (!m_run.stage.isEmpty())
+            run.insert(u"stage", m_run.stage);
         if (!m_run.file.isEmpty())
             run.insert(u"file", m_run.file);
         if (!m_run.activity.isEmpty())
