@@ -41,6 +41,7 @@ raftarium_library(app_window COLD
     layout/presenter.cpp layout/presenter.h
     layout/sideview.cpp layout/sideview.h
     layout/showpanel.cpp layout/showpanel.h
+    layout/stage.cpp layout/stage.h
     layout/viewpointcontroller.cpp layout/viewpointcontroller.h
     layout/workspaces.cpp layout/workspaces.h
 

@@ -10,6 +10,7 @@
 #include "app/window/document/comparison.h"
 #include "app/window/layout/presenter.h"
 #include "app/window/layout/showpanel.h"
+#include "app/window/layout/stage.h"
 #include "app/window/layout/viewpointcontroller.h"
 #include "app/window/layout/workspaces.h"
 #include "app/window/runs/bookmarkcontroller.h"
@@ -84,6 +85,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
       m_status(new StatusLine(statusBar(), themes, this)), m_exporter(new Exporter(m_session, themes, this)), m_center(new QWidget),
       m_context{*this, m_session, themes, m_actions, m_document, m_keeper, m_undo, m_panels, *new ui::ClusterView(m_session, themes, m_actions, m_center),
                 *new QVBoxLayout, *new QVBoxLayout, *new Comparison(m_session, themes, m_actions, m_keeper, m_center), *new ui::Headline(m_session, themes, m_center),
+                *new Stage(m_session, m_actions, m_center),
                 [this](const QString& words) { m_status->say(words, StatusLine::Message::Done); },
                 [this](const QString& words) { m_status->say(words, StatusLine::Message::Problem); }},
       m_undo(m_context),
@@ -149,7 +151,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     });
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
-    new ViewpointController(m_context, this);
+    new ViewpointController(m_context, *m_messages, this);
     makeMenus(m_context, *m_opener);
     auto* modes = new ModeBar(m_session, m_actions, *this);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, modes] {

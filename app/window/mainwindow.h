@@ -19,6 +19,7 @@ class BranchStrip;
 class ChartsView;
 class Legend;
 class LogsView;
+class SpaceTimePanel;
 class VotesView;
 class TimelineView;
 class WhyLink;
@@ -110,6 +111,7 @@ private:
     ui::ChartsView* m_charts = nullptr;
     ui::LogsView* m_logs = nullptr;
     ui::VotesView* m_votes = nullptr;
+    ui::SpaceTimePanel* m_messages = nullptr;
     ui::Legend* m_legend = nullptr;
     ui::BranchStrip* m_branchStrip = nullptr;
     ui::WhyLink* m_whyLink = nullptr;

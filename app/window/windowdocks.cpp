@@ -7,6 +7,7 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/showpanel.h"
+#include "app/window/layout/stage.h"
 #include "app/window/logs/sourceviewer.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
@@ -48,6 +49,20 @@
 
 namespace app {
 
+namespace {
+
+// The holder stays in the panel while its view is on the stage.
+QWidget* holderOf(QWidget* view)
+{
+    auto* holder = new QWidget;
+    auto* layout = new QHBoxLayout(holder);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(view, 1);
+    return holder;
+}
+
+} // namespace
+
 void MainWindow::makeCenter()
 {
     m_topBar = new TopBar(m_session, m_themes, m_actions, this);
@@ -72,11 +87,12 @@ void MainWindow::makeCenter()
     comparison->setPicture(&m_context.picture);
     auto* pictures = new QHBoxLayout;
     pictures->setSpacing(0);
-    for (QWidget* picture : {static_cast<QWidget*>(&m_context.picture), comparison->otherHalf()}) {
+    for (QWidget* picture : {static_cast<QWidget*>(&m_context.picture), comparison->otherHalf(), &m_context.stage.room()}) {
         picture->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // takes what the words under it leave …
         picture->setMinimumSize(150, 90);                                     // … and they leave it some; two stand side by side
         pictures->addWidget(picture, 1);
     }
+    column->addWidget(&m_context.stage);
     column->addWidget(comparison);
     column->addLayout(pictures, 1);
     column->addLayout(&m_context.belowPicture);
@@ -108,6 +124,8 @@ void MainWindow::makePanels()
     };
     auto* hand = new PacketHand(m_session, m_themes, m_actions, this);
     m_legend = new ui::Legend(m_session, m_context.picture, m_themes);
+    m_logs = new ui::LogsView(m_session, m_themes);
+    m_messages = new ui::SpaceTimePanel(m_session, m_themes);
     auto* task = new QWidget;
     task->setLayout(&m_context.task);
     m_context.task.setContentsMargins(0, 0, 0, 0);
@@ -122,7 +140,7 @@ void MainWindow::makePanels()
          unless(Known::Rules, QT_TR_NOOP("Another program's rules are unknown and cannot be changed here."))},
         {"tuning", QT_TRANSLATE_NOOP("app::Panels", "Timers"), new ui::TuningPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {},
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
-        {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
+        {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), holderOf(m_logs), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
         {"votes", QT_TRANSLATE_NOOP("app::Panels", "Votes"), makeVotes(), UpperRight, Scroll::Never, {Learn, Faults}},
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {}, Qt::CTRL | Qt::Key_L},
         {"task", QT_TRANSLATE_NOOP("app::Panels", "Task"), task},
@@ -138,12 +156,15 @@ void MainWindow::makePanels()
         {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), Left, Scroll::Never, {Analyze}},
         {"page", QT_TRANSLATE_NOOP("app::Panels", "Raft on a page"), new ui::PageView(m_session, m_themes), LowerRight, Scroll::Never, {}, Qt::CTRL | Qt::Key_P},
         {"charts", QT_TRANSLATE_NOOP("app::Panels", "Charts"), new ui::ChartsView(m_session, m_themes), Bottom, Scroll::Never, {Analyze}},
-        {"spacetime", QT_TRANSLATE_NOOP("app::Panels", "Space-time"), new ui::SpaceTimePanel(m_session, m_themes), Bottom, Scroll::WhenLow, {Analyze},
+        {"spacetime", QT_TRANSLATE_NOOP("app::Panels", "Messages"), holderOf(m_messages), Bottom, Scroll::Never, {Analyze},
          Qt::CTRL | Qt::Key_T},
         {"time", QT_TRANSLATE_NOOP("app::Panels", "Timeline"), makeTimeline(), Bottom, Scroll::Never, {Learn, Faults, Analyze}},
     };
     for (const PanelSpec& spec : table)
         m_panels.add(spec);
+    Stage* stage = &m_context.stage;
+    stage->setUp({&m_context.picture, m_logs, m_votes, m_messages}, m_branches->comparison());
+    m_document.setStage({[stage] { return Stage::nameOf(stage->chosen()); }, [stage](const QString& name) { stage->choose(Stage::named(name)); }});
 
     const QString packets = QStringLiteral("packets");
     connect(hand, &PacketHand::said, this, m_context.say);
@@ -160,12 +181,10 @@ void MainWindow::makePanels()
 void MainWindow::connectPanels()
 {
     ui::ClusterView* picture = &m_context.picture;
-    m_logs = findChild<ui::LogsView*>();
     m_charts = findChild<ui::ChartsView*>();
     auto* why = findChild<ui::WhyView*>();
     auto* rules = findChild<ui::RulesPanel*>();
     auto* inspector = findChild<ui::InspectorView*>();
-    auto* spaceTime = findChild<ui::SpaceTimePanel*>();
     const auto ask = [this, why](const ui::why::Question& question) {
         askWhy(m_context);
         why->ask(question);
@@ -231,9 +250,9 @@ void MainWindow::connectPanels()
         m_session.select(subject);
         m_panels.show(QStringLiteral("inspector"));
     });
-    connect(spaceTime->view(), &ui::SpaceTimeView::menuWanted, this, &MainWindow::showInstantMenu);
-    m_exporter->setViews({picture, spaceTime->view(), m_logs, m_votes, m_charts});
-    connect(spaceTime, &ui::SpaceTimePanel::pictureWanted, m_exporter, [this] { m_exporter->exportPicture(QStringLiteral("space-time")); });
+    connect(m_messages, &ui::SpaceTimePanel::menuWanted, this, &MainWindow::showInstantMenu);
+    m_exporter->setViews({picture, m_messages, m_logs, m_votes, m_charts, &m_context.stage});
+    connect(m_messages, &ui::SpaceTimePanel::pictureWanted, m_exporter, [this] { m_exporter->exportPicture(Stage::nameOf(Stage::View::Messages)); });
     connect(m_exporter, &Exporter::said, this, m_context.say);
     connect(m_exporter, &Exporter::failed, this, [this](const QString& title, const QString& reason) { QMessageBox::warning(this, title, reason); });
 }

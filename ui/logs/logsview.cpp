@@ -58,6 +58,7 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
 
 void LogsView::takeTheme()
 {
+    m_theme = m_themes.theme();
     measure();
     refresh();
 }
@@ -131,7 +132,21 @@ void LogsView::measure()
     const std::size_t rows = m_session.shownState().nodes.size();
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 // it may come at any time
                                         : horizontalScrollBar()->sizeHint().height();
-    m_measures = logs::measuresFor(contents(), m_themes.theme(), QSizeF(width() - 2 * frameWidth(), height() - 2 * frameWidth() - map), m_zoom);
+    const QSizeF room(width() - 2 * frameWidth(), height() - 2 * frameWidth() - map);
+    if (const double scale = scaleFor(room, m_themes.theme()); scale != m_theme.scale())
+        m_theme = Theme(m_theme.kind(), scale, m_theme.reducedMotion());
+    m_measures = logs::measuresFor(contents(), m_theme, room, m_zoom);
+}
+
+double LogsView::scaleFor(QSizeF room, const Theme& theme) const
+{
+    return m_isMagnified ? std::max(theme.scale(), logs::scaleToFill(room, m_session.shownState().nodes.size(), hasFooter())) : theme.scale();
+}
+
+void LogsView::setMagnified(bool isMagnified)
+{
+    if (std::exchange(m_isMagnified, isMagnified) != isMagnified)
+        takeTheme();
 }
 
 void LogsView::updateScrollBars()
@@ -243,7 +258,7 @@ logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, doubl
 void LogsView::paintEvent(QPaintEvent*)
 {
     QPainter painter(viewport());
-    const Theme& theme = m_themes.theme();
+    const Theme& theme = m_theme;
     m_sprites.use(theme, m_measures, viewport()->devicePixelRatioF());
     const scene::Scene scene = sceneNow();
     logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered()}, &m_sprites)
@@ -256,7 +271,7 @@ void LogsView::paintEvent(QPaintEvent*)
 
 void LogsView::drawEmpty(QPainter& painter) const
 {
-    const Theme& theme = m_themes.theme();
+    const Theme& theme = m_theme;
     const QRectF room = QRectF(viewport()->rect()).adjusted(m_measures.labelWidth + theme.scaled(8), m_measures.headerHeight, -theme.scaled(12), -m_measures.footer());
     painter.setFont(theme.font(FontRole::Small));
     painter.setPen(theme.color(ColorRole::TextMuted));
@@ -268,8 +283,9 @@ void LogsView::drawEmpty(QPainter& painter) const
 }
 
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
-void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
+void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& usual) const
 {
+    const Theme theme(usual.kind(), scaleFor(size, usual), usual.reducedMotion());
     const scene::Scene scene = sceneNow();
     logs::Contents shown = contents();
     shown.hasFooter = scene.strip || !scene.logNotes.empty();

@@ -41,6 +41,7 @@ public:
     void setMarksFates(bool marks);
     void setWithheld(bool isWithheld); // The marks could answer a lesson's question.
     void setPlain(bool isPlain);       // for a beginner, who has not met the indexes yet
+    void setMagnified(bool isMagnified); // Its rows, cells and type then grow with its room.
     // The picture and the logs share one scene, and with it one focus. Without a source, the logs make their own.
     void setScene(std::function<scene::Scene()> source) { m_scene = std::move(source); }
     scene::LogsRoom room() const;
@@ -48,7 +49,7 @@ public:
     void load(const QSettings& settings); // the zoom and the marks
     void save(QSettings& settings) const;
     const MinimapView& minimap() const { return *m_minimap; }
-    void drawOn(QPainter& painter, QSizeF size, const Theme& theme) const; // the same logs as a picture
+    void drawOn(QPainter& painter, QSizeF size, const Theme& usual) const; // the same logs as a picture
 
     // One item a row.
     int itemCount() const override;
@@ -89,6 +90,7 @@ private:
     static constexpr double lowRow = 24; // at scale 1
 
     int heightWith(double row, std::size_t rows) const;
+    double scaleFor(QSizeF room, const Theme& theme) const;
     void takeTheme();
     void retranslate();
     void updateScrollBars();
@@ -114,6 +116,8 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
+    Theme m_theme; // of the grid, which may be magnified
+    bool m_isMagnified = false;
     logs::Measures m_measures;
     logs::CellSprites m_sprites;
     mutable scene::NewsReader m_news;

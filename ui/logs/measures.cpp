@@ -172,6 +172,18 @@ double heightFor(std::size_t rows, const Theme& theme, bool hasFooter)
     return measures.headerHeight + static_cast<double>(rows) * measures.rowHeight + measures.footer();
 }
 
+double scaleToFill(QSizeF room, std::size_t rows, bool hasFooter)
+{
+    // At scale 1.
+    constexpr double row = 42;    // A cell still has its term above its command.
+    constexpr double header = 22; // the indexes
+    constexpr double footer = 80; // the notes, and the two lines of the strip
+    constexpr double width = 640; // six entries with their commands
+    constexpr double largest = 3;
+    const double height = header + static_cast<double>(rows) * row + (hasFooter ? footer + row : 0);
+    return std::min({room.height() / height, room.width() / width, largest});
+}
+
 QString shortened(const QString& command)
 {
     static const QRegularExpression assignment(QStringLiteral(R"(^set (\S+) )"));

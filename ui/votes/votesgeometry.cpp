@@ -72,6 +72,16 @@ double roomyHeight(std::size_t nodes, const Theme& theme)
         + theme.scaled(raceTitle + static_cast<double>(nodes) * roomyRow * (1 + barShare));
 }
 
+Theme themeToFill(QSizeF size, std::size_t nodes, const Theme& theme)
+{
+    constexpr double width = 540; // five terms, at scale 1
+    constexpr double largest = 3;
+    constexpr double rounding = 4; // Sizes are whole pixels, and must not cost the bars their rows.
+    const double height = roomyHeight(nodes, theme) / theme.scale() + rounding;
+    const double scale = std::min({size.height() / height, size.width() / width, largest});
+    return scale > theme.scale() ? Theme(theme.kind(), scale, theme.reducedMotion()) : theme;
+}
+
 Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme)
 {
     Geometry geometry;

@@ -32,5 +32,6 @@ struct Geometry {
 
 Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme);
 double roomyHeight(std::size_t nodes, const Theme& theme); // at which every node has a row and a lying bar
+Theme themeToFill(QSizeF size, std::size_t nodes, const Theme& theme); // never a smaller one
 
 } // namespace ui::votes

@@ -19,6 +19,7 @@ VotesView::VotesView(Session& session, ThemeManager& themes, QWidget* parent)
     , m_session(session)
     , m_leading(&session)
     , m_themes(themes)
+    , m_theme(themes.theme())
     , m_across(new QScrollBar(Qt::Horizontal, this))
     , m_down(new QScrollBar(Qt::Vertical, this))
 {
@@ -42,6 +43,12 @@ void VotesView::followPlayheadOf(Session& leading)
 {
     m_leading = &leading;
     connect(m_leading, &Session::frameChanged, this, &VotesView::onFrame);
+}
+
+void VotesView::setMagnified(bool isMagnified)
+{
+    if (std::exchange(m_isMagnified, isMagnified) != isMagnified)
+        layOut();
 }
 
 void VotesView::retranslate()
@@ -105,7 +112,10 @@ void VotesView::layOut()
     if (!isVisible())
         return;
     moveTable();
-    m_geometry = votes::geometryFor(m_session.shownState(), size(), m_themes.theme());
+    m_theme = m_isMagnified
+        ? votes::themeToFill(size(), m_session.shownState().nodes.size(), m_themes.theme())
+        : m_themes.theme();
+    m_geometry = votes::geometryFor(m_session.shownState(), size(), m_theme);
     const auto fit = [](QScrollBar& bar, std::size_t all, std::size_t inView, const QRectF& room) {
         bar.setRange(0, static_cast<int>(all - std::min(all, inView)));
         bar.setPageStep(static_cast<int>(inView));
@@ -138,7 +148,7 @@ void VotesView::paintEvent(QPaintEvent* event)
     if (m_geometry.nodes
         != m_session.shownState().nodes.size()) // The run was closed, or has moved without a frame.
         layOut();
-    const Theme& theme = m_themes.theme();
+    const Theme& theme = m_theme;
     QPainter painter(this);
     painter.fillRect(event->rect(), theme.color(ColorRole::Surface));
     if (!m_session.isOpen())

@@ -27,6 +27,7 @@ public:
 
     // For the other run of a comparison, which stands wherever that session's playhead does.
     void followPlayheadOf(Session& leading);
+    void setMagnified(bool isMagnified); // Its rows, cells and type then grow with its room.
     void drawOn(QPainter& painter, QSizeF size, const Theme& theme);
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return {200, 90}; }
@@ -83,6 +84,8 @@ private:
     Session& m_session;
     Session* m_leading;
     ThemeManager& m_themes;
+    Theme m_theme; // of the last layout, which may be magnified
+    bool m_isMagnified = false;
     std::weak_ptr<const raft::trace::TraceStore> m_run; // of the table
     scene::VoteTable m_table;
     std::vector<Campaigner> m_nodes; // The grid depends on nothing else of the state.

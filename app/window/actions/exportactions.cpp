@@ -19,7 +19,7 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Ex
         return session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet. Start a cluster or open a recording."));
     };
     menu.action("cluster.exportPicture", "camera")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "Saves the cluster, messages, logs, votes or charts as PNG, SVG or PDF."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)})
         .unless(needsRun)
         .does([&] { exporter.exportPicture(); });

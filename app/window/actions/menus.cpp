@@ -41,8 +41,8 @@ constexpr MenuLayout menuLayouts[] = {
      "view.goToIndex * | view.preferences"},
 
     {"view", nullptr,
-     "view.why view.askMe view.markFates | view/workspace view/docks view.resetLayout | view/zoom "
-     "view/arrangement "
+     "view.why view.askMe view.markFates | view/stage view/workspace view/docks view.resetLayout | "
+     "view/zoom view/arrangement "
      "view/messages | *"},
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 

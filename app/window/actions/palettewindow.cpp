@@ -133,9 +133,19 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
     for (PaletteCommand& entry : catalog.commands) {
         if (entry.category == filters) // "clients" means the panel, not the filter of the same name
             entry.bias = -3;
+        if (entry.id.startsWith(u"view.stage.")) {
+            // Logs and Votes are at home in their panels, but the diagram is best read on the stage.
+            entry.bias = entry.id == u"view.stage.messages" ? 1 : -1;
+            entry.offer = [choose = entry.offer, title = entry.title](const PaletteArguments& given) {
+                ui::PaletteOffer offer = choose(given);
+                offer.title = Tr::tr("Put on the stage: %1").arg(title);
+                return offer;
+            };
+        }
         if (!entry.id.startsWith(u"view.dock."))
             continue;
-        entry.phrases << entry.id.section(QLatin1Char('.'), -1);
+        if (entry.id != u"view.dock.spacetime")
+            entry.phrases << entry.id.section(QLatin1Char('.'), -1);
         entry.offer = [toggle = entry.offer, title = entry.title](PaletteArguments given) {
             given.on = given.on.value_or(true);
             ui::PaletteOffer offer = toggle(given);

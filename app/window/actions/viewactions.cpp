@@ -7,6 +7,7 @@
 #include "app/window/common/windowcontext.h"
 #include "app/window/layout/panels.h"
 #include "app/window/layout/showpanel.h"
+#include "app/window/layout/stage.h"
 #include "app/window/tour/tourbar.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/shortcutoverview.h"
@@ -136,11 +137,11 @@ void declareViewActions(const WindowContext& context, Languages& languages, cons
     menu.action("view.nextPanel", "arrow-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next panel"), QT_TRANSLATE_NOOP("app::actions", "Moves the keyboard focus to the next panel."))
         .keys({QKeySequence(Qt::Key_F6)})
-        .does([&] { context.panels.moveFocus(1, context.picture); });
+        .does([&] { context.panels.moveFocus(1, context.stage.middle()); });
     menu.action("view.previousPanel", "arrow-left")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous panel"), QT_TRANSLATE_NOOP("app::actions", "Moves the keyboard focus to the previous panel."))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_F6)})
-        .does([&] { context.panels.moveFocus(-1, context.picture); });
+        .does([&] { context.panels.moveFocus(-1, context.stage.middle()); });
     menu.action("view.fullScreen", "maximize")
         .words(QT_TRANSLATE_NOOP("app::actions", "Full screen"), QT_TRANSLATE_NOOP("app::actions", "Enters or leaves full-screen mode."))
         .keys({QKeySequence(Qt::Key_F11)})

@@ -181,7 +181,9 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"view.dock.clients", "read|get|query, read|get value|key, client read, retry request"},
     {"view.dock.state", "state machine, key value, key value store, kv|keys, kv store"},
     {"view.dock.page", "paper|summary|cheatsheet|pseudocode|algorithm, cheat sheet"},
-    {"view.dock.spacetime", "diagram|lamport, sequence|lamport|spacetime diagram, space time diagram"},
+    {"view.stage.messages",
+     "diagram|lamport|spacetime, space time, sequence|lamport|spacetime diagram, space time diagram, "
+     "message flow"},
     {"view.dock.time", "timeline"},
     {"help.manual", "manual|help|docs|documentation|guide|handbook|reference|readme, user manual|guide"},
     {"help.whatIsThis", "tooltip, context help"},

@@ -4,6 +4,7 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/tr.h"
 #include "app/window/common/windowcontext.h"
+#include "app/window/layout/stage.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/session/session.h"
 
@@ -125,22 +126,31 @@ void declarePictureActions(const WindowContext& context)
     declareArrangements(context);
     const ActionMenu view(context.actions, "view/zoom", QT_TRANSLATE_NOOP("app::actions", "Zoom"));
     constexpr double step = 1.4;
+    const Forbidden needsPicture = [&context]() -> std::optional<QString> {
+        if (context.stage.shown() == Stage::View::Cluster)
+            return std::nullopt;
+        return Tr::tr("Put the cluster on the stage first (%1).").arg(context.actions.shortcutText(QStringLiteral("view.stage.cluster")));
+    };
     view.action("view.zoomIn", "zoom-in")
         .words(QT_TRANSLATE_NOOP("app::actions", "Zoom in"), QT_TRANSLATE_NOOP("app::actions", "Zooms in on the selected node to show more detail. You can also use the mouse wheel."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)})
+        .unless(needsPicture)
         .does([&context] { context.picture.zoomBy(step); });
     view.action("view.zoomOut", "zoom-out")
         .words(QT_TRANSLATE_NOOP("app::actions", "Zoom out"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Minus)})
+        .unless(needsPicture)
         .does([&context] { context.picture.zoomBy(1 / step); });
     view.action("view.fit", "focus-centered")
         .words(QT_TRANSLATE_NOOP("app::actions", "Zoom to fit"), QT_TRANSLATE_NOOP("app::actions", "Shows the whole cluster."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_0)})
+        .unless(needsPicture)
         .does([&context] { context.picture.fit(); });
     ActionBuilder(context.actions, QStringLiteral("node"), "node.move", "pin")
         .words(QT_TRANSLATE_NOOP("app::actions", "Move node in the picture"), QT_TRANSLATE_NOOP("app::actions", "Use the arrow keys, or hold Shift and drag the node."))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "Move %1 in the picture"))
         .keys({QKeySequence(Qt::Key_O)})
+        .unless(needsPicture)
         .doesTo([&context](const QVariant& target) {
             context.session.select(ui::NodeRef{nodeOf(target)});
             context.picture.beginMoving();

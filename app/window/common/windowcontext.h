@@ -22,6 +22,7 @@ class ClusterKeeper;
 class Comparison;
 class Document;
 class Panels;
+class Stage;
 class Undo;
 
 // What the window shares with its controllers. It outlives them. GUI thread.
@@ -39,6 +40,7 @@ struct WindowContext {
     QBoxLayout& task;         // of the panel Task, beside the picture
     Comparison& comparison;
     ui::Headline& headline;
+    Stage& stage;
 
     std::function<void(const QString&)> say;  // in the status line
     std::function<void(const QString&)> warn; // likewise, as a problem

@@ -29,6 +29,12 @@ public:
     using Progress = BackgroundWork::Progress;
     using Prepare = std::function<raft::Result<Opening>(const Progress&)>;
 
+    // Saved runs keep which view is on the stage, by its name.
+    struct StageAccess {
+        std::function<QString()> name;
+        std::function<void(const QString&)> choose;
+    };
+
     // The context refers to the document, so it is complete only later.
     Document(const WindowContext* context, ui::Session& session, QWidget* window);
 
@@ -37,6 +43,7 @@ public:
     [[nodiscard]] bool isFreeRun() const { return m_activity == &m_freeRun; }
     [[nodiscard]] bool isNewCluster() const { return m_isNewCluster; }
     void addKind(const QString& kind, Activity& activity) { m_kinds[kind] = &activity; }
+    void setStage(StageAccess stage) { m_stage = std::move(stage); }
 
     // The one way to another run. It offers to save unsaved work, and then prepares the run: in the background if there
     // is a label for the progress dialog, and otherwise at once. A failure is reported, and changes nothing.
@@ -90,6 +97,7 @@ private:
 
     const WindowContext& m_context;
     ClusterKeeper m_keeper;
+    StageAccess m_stage;
     Activity m_freeRun;
     Activity* m_activity = &m_freeRun;
     std::map<QString, Activity*> m_kinds;

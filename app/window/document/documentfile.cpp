@@ -37,6 +37,7 @@ SavedRun Document::snapshot() const
     run.playhead = session.playhead();
     run.event = session.state().t == session.playhead() ? session.state().n : 0;
     run.rate = session.rate();
+    run.stage = m_stage.name();
     m_activity->leaveOutTemporary(run);
     if (const QJsonObject state = m_activity->state(); !state.isEmpty())
         run.activity = QJsonDocument(state).toJson(QJsonDocument::Compact);
@@ -182,6 +183,7 @@ void Document::read(const QString& path, const Claim& copy)
                     return resume ? activity : nullptr;
                 };
                 return Opening{{std::move(*run)}, begin, [=, this] {
+                                   m_stage.choose(saved.stage); // after its lesson has had its say
                                    adoptFile(saved, problems.join(u' ').trimmed(), path, copy);
                                }};
             });

@@ -2,6 +2,7 @@
 #include "app/window/layout/defaultlayout.h"
 
 #include "app/window/document/document.h"
+#include "app/window/layout/stage.h"
 #include "ui/branches/branchstrip.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/logs/logsview.h"
@@ -76,7 +77,7 @@ int DefaultLayout::roomBesideHalfPicture() const
 
 int DefaultLayout::roomForLesson() const
 {
-    const int above = m_context.picture.y();
+    const int above = m_context.stage.middle().y();
     return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720)
         ? roomBesideHalfPicture() + m_window.contentsMargins().bottom() - above
         : 0;

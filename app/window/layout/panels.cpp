@@ -223,9 +223,9 @@ void Panels::focusFirstIn(QWidget& panel)
     } while (each != &panel);
 }
 
-void Panels::moveFocus(int step, QWidget& picture)
+void Panels::moveFocus(int step, QWidget& middle)
 {
-    std::vector<QWidget*> panels{&picture};
+    std::vector<QWidget*> panels{&middle};
     for (const Panel& each : m_panels) {
         if (each.dock->objectName() == u"legend") // it has nothing to operate
             continue;
@@ -239,7 +239,8 @@ void Panels::moveFocus(int step, QWidget& picture)
     });
     const auto count = static_cast<int>(panels.size());
     const int now = at != panels.end() ? static_cast<int>(at - panels.begin()) : step > 0 ? -1 : 0;
-    focusFirstIn(*panels[static_cast<std::size_t>((now + step + count) % count)]);
+    QWidget* next = panels[static_cast<std::size_t>((now + step + count) % count)];
+    next == &middle ? middle.setFocus(Qt::ShortcutFocusReason) : focusFirstIn(*next);
 }
 
 } // namespace app

@@ -65,8 +65,8 @@ public:
     const std::vector<Panel>& all() const { return m_panels; }
     QDockWidget* dock(const QString& id) const; // null if there is none
     QDockWidget* dock(const char* id) const { return dock(QString::fromLatin1(id)); }
-    void show(const QString& id);               // and brings its tab to the front
-    void moveFocus(int step, QWidget& picture); // to the next or previous visible panel
+    void show(const QString& id);              // and brings its tab to the front
+    void moveFocus(int step, QWidget& middle); // to the next or previous visible panel
     static void focusFirstIn(QWidget& panel);
     void refresh(); // titles and notices
     DockTabs& tabs() { return m_tabs; }

@@ -30,8 +30,8 @@ constexpr QSizeF slide(910, 560);         // … and growing with the screen, as
 
 } // namespace
 
-Presenter::Presenter(QMainWindow& window, ui::ThemeManager& themes, Stage stage)
-    : QObject(&window), m_window(window), m_themes(themes), m_stage(std::move(stage))
+Presenter::Presenter(QMainWindow& window, ui::ThemeManager& themes, Parts parts)
+    : QObject(&window), m_window(window), m_themes(themes), m_parts(std::move(parts))
 {
     m_hintTimer.setSingleShot(true);
     m_hintTimer.setInterval(hintMs);
@@ -53,7 +53,7 @@ void Presenter::enter()
     m_fontScale = m_themes.fontScale();
     m_focus = m_window.focusWidget();
     Q_EMIT entering();
-    for (QWidget* caption : m_stage.captions) {
+    for (QWidget* caption : m_parts.captions) {
         const bool isShown = !caption->isHidden();
         caption->setParent(&m_window);
         caption->setVisible(isShown);
@@ -83,9 +83,9 @@ void Presenter::scaleType(QSize screen)
 
 void Presenter::setPanels(std::vector<QDockWidget*> panels)
 {
-    if (panels == m_stage.stays)
+    if (panels == m_parts.stays)
         return giveRoom();
-    m_stage.stays = std::move(panels);
+    m_parts.stays = std::move(panels);
     if (m_isOn)
         showPanels();
 }
@@ -95,7 +95,7 @@ void Presenter::showPanels()
 {
     for (QDockWidget* dock : m_window.findChildren<QDockWidget*>(QString(), Qt::FindDirectChildrenOnly))
         dock->hide();
-    for (QDockWidget* dock : m_stage.stays) {
+    for (QDockWidget* dock : m_parts.stays) {
         dock->setFloating(false);
         if (dock->objectName() != QLatin1String("time"))
             m_window.addDockWidget(Qt::RightDockWidgetArea, dock, Qt::Vertical);
@@ -115,17 +115,16 @@ void Presenter::leave()
     delete m_hint;
     setBlack(false);
     m_themes.setFontScale(m_fontScale);
-    for (QWidget* caption : m_stage.captions) {
+    for (QWidget* caption : m_parts.captions) {
         const bool isShown = !caption->isHidden();
-        m_stage.home->addWidget(caption);
+        m_parts.home->addWidget(caption);
         caption->setVisible(isShown);
     }
     m_window.setWindowState(m_windowState);
     if (!m_window.isFullScreen() && !m_window.isMaximized())
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
     Q_EMIT changed();
-    if (m_focus)
-        m_focus->setFocus();
+    (m_focus && m_focus->isVisible() ? m_focus.data() : m_parts.middle())->setFocus();
 }
 
 void Presenter::setBlack(bool black)
@@ -147,8 +146,8 @@ void Presenter::setBlack(bool black)
     m_black->setAccessibleName(tr("The screen is blank. Press B to continue."));
     place();
     m_black->show();
-    if (m_stage.blanked)
-        m_stage.blanked();
+    if (m_parts.blanked)
+        m_parts.blanked();
 }
 
 void Presenter::giveRoom()
@@ -157,26 +156,26 @@ void Presenter::giveRoom()
         return;
     // The picture is round and the screen is wide, so the logs cost it least at its side.
     const int title = 2 * m_window.fontMetrics().height();
-    const QSize logs = m_stage.logsRoom() + QSize(m_themes.theme().pixels(ui::SizeRole::Gap), title);
+    const QSize logs = m_parts.logsRoom() + QSize(m_themes.theme().pixels(ui::SizeRole::Gap), title);
     QList<QDockWidget*> beside;
     int width = 0;
-    for (QDockWidget* dock : m_stage.stays) {
+    for (QDockWidget* dock : m_parts.stays) {
         if (m_window.dockWidgetArea(dock) != Qt::RightDockWidgetArea) {
             m_window.resizeDocks({dock}, {std::clamp(dock->widget()->sizeHint().height(), 1, std::max(1, m_window.height() / 5))}, Qt::Vertical);
             continue;
         }
         beside << dock;
-        width = std::max(width, dock == m_stage.logs ? logs.width() : m_window.width() * 2 / 5);
+        width = std::max(width, dock == m_parts.logs ? logs.width() : m_window.width() * 2 / 5);
     }
     if (beside.isEmpty())
         return;
     m_window.resizeDocks(beside, QList<int>(beside.size(), std::min(width, m_window.width() / 2)), Qt::Horizontal);
     const int column = m_window.contentsRect().height();
-    const int ofLogs = beside.contains(m_stage.logs) ? std::min(logs.height(), column / 2) : 0;
+    const int ofLogs = beside.contains(m_parts.logs) ? std::min(logs.height(), column / 2) : 0;
     const int others = std::max(1, static_cast<int>(beside.size()) - (ofLogs > 0 ? 1 : 0));
     QList<int> heights;
     for (const QDockWidget* dock : beside)
-        heights << (dock == m_stage.logs ? ofLogs : (column - ofLogs) / others);
+        heights << (dock == m_parts.logs ? ofLogs : (column - ofLogs) / others);
     m_window.resizeDocks(beside, heights, Qt::Vertical);
 }
 
@@ -185,7 +184,7 @@ void Presenter::place()
     if (m_hint) {
         m_hint->adjustSize();
         const int gap = m_themes.theme().pixels(ui::SizeRole::Gap);
-        const QPoint corner = m_stage.picture->mapTo(&m_window, m_stage.picture->rect().bottomRight()); // where nothing else stands
+        const QPoint corner = m_parts.middle()->mapTo(&m_window, m_parts.middle()->rect().bottomRight()); // where nothing else stands
         m_hint->move(corner.x() - m_hint->width() - gap, std::max(0, corner.y() - m_hint->height() - gap));
         m_hint->raise();
     }
@@ -235,8 +234,8 @@ void Presenter::perform(Deed deed)
             return;
     }
     switch (deed) {
-    case Deed::Next: m_stage.next(); return;
-    case Deed::Back: m_stage.back(); return;
+    case Deed::Next: m_parts.next(); return;
+    case Deed::Back: m_parts.back(); return;
     case Deed::Black: setBlack(true); return;
     case Deed::Leave: leave(); return;
     case Deed::None: return;
@@ -245,7 +244,7 @@ void Presenter::perform(Deed deed)
 
 bool Presenter::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_stage.picture))
+    if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_parts.middle()))
         QTimer::singleShot(0, this, &Presenter::place);
     if (event->type() == QEvent::Resize && watched == &m_window) { // as on the way to a projector
         QTimer::singleShot(0, this, [this] {

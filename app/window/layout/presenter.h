@@ -28,9 +28,9 @@ class Presenter : public QObject {
     Q_OBJECT
 
 public:
-    struct Stage {
+    struct Parts {
         std::vector<QDockWidget*> stays; // those that are seen
-        QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
+        std::function<QWidget*()> middle; // the view on the stage, in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
         std::vector<QWidget*> captions{}; // They become children of the window, which the Footer places.
         QBoxLayout* home = nullptr;       // where they are otherwise
@@ -39,14 +39,14 @@ public:
         std::function<void()> blanked{};
     };
 
-    Presenter(QMainWindow& window, ui::ThemeManager& themes, Stage stage);
+    Presenter(QMainWindow& window, ui::ThemeManager& themes, Parts parts);
 
     bool isOn() const { return m_isOn; }
     bool isBlack() const;
     void enter();
     void leave();
     void toggle() { m_isOn ? leave() : enter(); }
-    void setPanels(std::vector<QDockWidget*> panels); // replaces Stage::stays
+    void setPanels(std::vector<QDockWidget*> panels); // replaces Parts::stays
     void setBlack(bool black); // as if the projector were off
 
 Q_SIGNALS:
@@ -68,7 +68,7 @@ private:
 
     QMainWindow& m_window;
     ui::ThemeManager& m_themes;
-    Stage m_stage;
+    Parts m_parts;
     QPointer<QWidget> m_black;
     QPointer<QLabel> m_hint; // the keys, for a moment
     QTimer m_hintTimer;

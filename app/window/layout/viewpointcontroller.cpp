@@ -49,7 +49,7 @@ protected:
     {
         using enum QEvent::Type;
         if (const QEvent::Type type = event->type(); type == Move || type == Resize || type == ShowToParent
-            || type == HideToParent || type == LanguageChange)
+            || type == HideToParent || type == LanguageChange || type == ParentChange)
             follow();
         return false;
     }
@@ -57,6 +57,8 @@ protected:
 private:
     void follow()
     {
+        if (parentWidget() != m_covered.parentWidget()) // It has taken the stage, or left it.
+            setParent(m_covered.parentWidget());
         const raft::NodeId node = m_session.viewpoint();
         m_covered.setEnabled(node.isEmpty()); // The keyboard must not reach it either.
         setText(node.isEmpty() ? QString() : QString(ui::scene::aboutCover(node)));
@@ -71,7 +73,7 @@ private:
 
 } // namespace
 
-ViewpointController::ViewpointController(const WindowContext& context, QObject* parent)
+ViewpointController::ViewpointController(const WindowContext& context, QWidget& messages, QObject* parent)
     : QObject(parent)
     , m_context(context)
 {
@@ -81,7 +83,8 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
         constexpr std::array<std::string_view, 8> open{"logs", "votes",  "legend", "task",
                                                        "time", "faults", "rules",  "tuning"};
         const bool staysOpen = std::ranges::count(open, panel.spec.id) > 0;
-        if (QWidget* covered = staysOpen ? panel.spec.footer : panel.dock->widget())
+        QWidget* view = panel.dock->isAncestorOf(&messages) ? &messages : panel.dock->widget();
+        if (QWidget* covered = staysOpen ? panel.spec.footer : view)
             new ViewpointCover(session, *covered);
     }
     new ViewpointCover(session, context.comparison);

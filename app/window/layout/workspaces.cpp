@@ -6,6 +6,7 @@
 #include "app/window/document/document.h"
 #include "app/window/layout/earlierlayout.h"
 #include "app/window/layout/presenter.h"
+#include "app/window/layout/stage.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
@@ -21,6 +22,7 @@
 #include <QStringEncoder>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace app {
@@ -76,6 +78,7 @@ Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter,
             m_fitSoon.start();
     });
     connect(&context.comparison, &Comparison::changed, this, &Workspaces::followMode);
+    connect(&context.stage, &Stage::changed, this, &Workspaces::followStage);
     connect(&presenter, &Presenter::entering, this, &Workspaces::followMode);
     connect(&presenter, &Presenter::changed, this, &Workspaces::followMode);
     connect(&context.document, &Document::changed, this, &Workspaces::followActivity);
@@ -103,7 +106,7 @@ void Workspaces::declareWorkspaces()
     add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
         QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
     add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
-        QT_TRANSLATE_NOOP("app::actions", "Shows the space-time diagram, charts and the clients' history."));
+        QT_TRANSLATE_NOOP("app::actions", "Shows the messages, charts and the clients' history."));
 }
 
 void Workspaces::declareToggles()
@@ -117,15 +120,22 @@ void Workspaces::declareToggles()
         const auto isShown = [this, isTimeline, dock] {
             return !dock->isHidden() && !DockTabs::isBehind(*dock) && !(isTimeline && m_timeline.isHidden());
         };
+        const auto recallFromStage = [this, dock] {
+            if (m_context.stage.holds(dock->objectName()))
+                m_context.stage.choose(Stage::View::Cluster);
+        };
+        // Qt offers this action in the context menu of a panel's title.
+        connect(dock->toggleViewAction(), &QAction::triggered, this, recallFromStage);
         menu.action(QStringLiteral("view.dock.") + dock->objectName())
             .title([title = panel.spec.title] { return Panels::tr(title); })
             .keys(QList<QKeySequence>(panel.spec.key.isEmpty() ? 0 : 1, panel.spec.key))
             .checkedIf(isShown)
-            .does([this, isShown, isTimeline, dock] {
+            .does([this, isShown, isTimeline, dock, recallFromStage] {
                 if (isShown()) {
                     dock->hide();
                     return;
                 }
+                recallFromStage();
                 m_needsTimeline |= isTimeline;
                 updateTimeline();
                 m_context.panels.show(dock->objectName());
@@ -214,6 +224,62 @@ void Workspaces::followMode()
     arrange();
 }
 
+void Workspaces::followStage()
+{
+    if (m_mode != Mode::Usual)
+        return;
+    m_sideView.setOn(false);
+    showDisplaced();
+    m_displaced.clear();
+    displacePanels();
+    updateTimeline();
+    finishPendingLayouts();
+    fit();
+    m_sideView.setOn(shownWorkspace() == Workspace::Learn);
+    m_context.panels.tabs().settleSoon();
+    m_context.actions.refresh();
+}
+
+// The panel of the view on the stage is empty. In Learn, that view also gets the width of the usual side panels.
+void Workspaces::displacePanels()
+{
+    Q_ASSERT(m_displaced.empty());
+    const Stage& stage = m_context.stage;
+    const bool getsWidth = shownWorkspace() == Workspace::Learn && stage.shown() != Stage::View::Cluster;
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        const QString id = panel.dock->objectName();
+        const bool isAtSide =
+            (id == u"logs" || id == u"votes" || id == u"legend") && !panel.dock->isFloating();
+        if (!panel.dock->isHidden() && (stage.holds(id) || (getsWidth && isAtSide)))
+            m_displaced.push_back({panel.dock, !DockTabs::isBehind(*panel.dock), panel.dock->size()});
+    }
+    for (const Displaced& panel : m_displaced) {
+        if (panel.dock->isAncestorOf(m_window.focusWidget()))
+            stage.middle().setFocus();
+        panel.dock->hide();
+    }
+}
+
+void Workspaces::showDisplaced()
+{
+    if (m_displaced.empty())
+        return;
+    for (const Displaced& panel : m_displaced)
+        panel.dock->show();
+    for (const Displaced& panel : m_displaced | std::views::reverse) {
+        if (!panel.wasInFront)
+            continue;
+        panel.dock->raise();
+        if (panel.dock->isFloating())
+            continue;
+        if (m_resized.testFlag(Qt::Horizontal))
+            m_window.resizeDocks({panel.dock}, {panel.size.width()}, Qt::Horizontal);
+        if (m_resized.testFlag(Qt::Vertical))
+            m_window.resizeDocks({panel.dock}, {panel.size.height()}, Qt::Vertical);
+    }
+    finishPendingLayouts();
+}
+
 // The user edits a layout in the window itself, so it is read from there before the window shows another one.
 void Workspaces::takeUsersChanges()
 {
@@ -221,7 +287,12 @@ void Workspaces::takeUsersChanges()
         return;
     m_sizeAfterPresenting = {};
     Layout& layout = m_wanted.isTemporary ? m_inActivity.emplace() : m_layouts[m_workspace];
+    // The panels that the stage hides belong to the layout, so they come back for as long as Qt reads it.
+    std::erase_if(m_displaced, [](const Displaced& panel) { return !panel.dock->isHidden(); });
+    showDisplaced();
     layout.state = m_window.saveState(Panels::layoutVersion);
+    for (const Displaced& panel : m_displaced)
+        panel.dock->hide();
     layout.resized.emplace(m_resized);
 }
 
@@ -274,8 +345,9 @@ void Workspaces::arrange()
     const bool isInLearn = shownWorkspace() == Workspace::Learn;
     const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
     m_sideView.setOn(false);
-    m_context.picture
-        .setFocus(); // A panel that is hidden with the focus in it would scroll to its next field.
+    m_displaced.clear();
+    // A panel that is hidden with the focus in it would scroll to its next field.
+    m_context.stage.middle().setFocus();
     updateBars();
     Q_EMIT shown(shownWorkspace());
     updateTimeline();
@@ -303,9 +375,14 @@ void Workspaces::arrange()
     updateBars(); // A stored layout has a say about the toolbar too.
     updateTimeline();
     finishPendingLayouts();
+    if (m_mode == Mode::Usual && m_context.stage.shown() != Stage::View::Cluster) {
+        displacePanels();
+        updateTimeline();
+        finishPendingLayouts();
+    }
     fit();
     m_fitSoon.start(); // Qt creates the tabs with the next layout.
-    m_context.picture.setFocus();
+    m_context.stage.middle().setFocus();
     m_sideView.setOn(isInLearn && m_mode == Mode::Usual);
     m_context.panels.tabs().settleSoon();
     m_context.actions.refresh();
@@ -376,6 +453,7 @@ void Workspaces::updateBars()
     const bool isPresenting = m_mode == Mode::Presenting;
     m_window.menuWidget()->setHidden(isPresenting);
     m_toolbar.setHidden(isPresenting || m_lessonLeads || m_isToolbarWithheld);
+    m_context.stage.setHidden(m_toolbar.isHidden() || m_mode == Mode::Comparing);
     m_window.statusBar()->setHidden(isPresenting || m_lessonLeads);
 }
 

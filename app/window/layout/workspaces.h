@@ -20,7 +20,7 @@ namespace app {
 class Presenter;
 
 // Owns the user's layouts, and computes what the window shows: the user's layout of the workspace, then what the activity
-// wants, then a comparison or presenter mode. Panels keep their default widths until the user drags a vertical
+// wants, then the stage, a comparison or presenter mode. Panels keep their default widths until the user drags a vertical
 // separator, and their default heights until the user drags a horizontal one.
 class Workspaces : public QObject {
     Q_OBJECT
@@ -58,6 +58,12 @@ private:
         std::optional<Qt::Orientations>
             resized; // by the user; unknown for a layout of release 0.4 or earlier
     };
+    // A panel that is open in the layout, but hidden for the view on the stage.
+    struct Displaced {
+        QDockWidget* dock;
+        bool wasInFront;
+        QSize size;
+    };
     enum class Mode : std::uint8_t { Usual, Comparing, Presenting };
 
     void declareWorkspaces();
@@ -66,6 +72,9 @@ private:
     [[nodiscard]] Workspace shownWorkspace() const;
     void followActivity();
     void followMode();
+    void followStage();
+    void displacePanels();
+    void showDisplaced();
     void takeUsersChanges();
     void writeSettings();
     void arrange();
@@ -91,6 +100,7 @@ private:
     WantedLayout m_wanted;
     std::optional<Layout> m_inActivity; // how the user has arranged an activity whose layout is temporary
     bool m_hasChosen = false;           // a workspace during this activity
+    std::vector<Displaced> m_displaced;
     Mode m_mode = Mode::Usual;
     QSize m_sizeAfterPresenting; // valid until the window system has made the window that small again
     Qt::Orientations m_resized;  // by the user

@@ -3,6 +3,7 @@
 
 #include "app/page/page.h"
 #include "app/window/common/filedialogs.h"
+#include "app/window/layout/stage.h"
 #include "raftcore/analysis/export/formats.h"
 #include "raftcore/files/output.h"
 #include "raftcore/analysis/narration/rules.h"
@@ -15,7 +16,7 @@
 #include "ui/export/transcriptdialog.h"
 #include "ui/logs/logsview.h"
 #include "ui/session/session.h"
-#include "ui/spacetime/spacetimeview.h"
+#include "ui/spacetime/spacetimepanel.h"
 #include "ui/theme/thememanager.h"
 #include "ui/votes/votesview.h"
 
@@ -30,7 +31,6 @@ namespace app {
 
 namespace {
 
-const QString settingMotif = QStringLiteral("export/motif");
 const QString settingFormat = QStringLiteral("export/format");
 
 // As large as in the window, where it is shown; else as it looks well.
@@ -113,7 +113,7 @@ std::vector<ui::exports::Motif> Exporter::motifs() const
     const double rows = static_cast<double>(m_session.state().nodes.size());
     const QSizeF logs(760, m_themes.theme().scaled(22 + 42 * rows));
     return {motif("cluster", [] { return tr("Cluster picture"); }, sizeOf(*m_views.cluster, {1000, 700}), m_views.cluster),
-            motif("space-time", [] { return tr("Space-time diagram"); }, sizeOf(*m_views.spaceTime, {1200, 480}), m_views.spaceTime),
+            motif("messages", [] { return tr("Messages"); }, sizeOf(*m_views.messages, {1200, 480}), m_views.messages),
             motif("logs", [] { return tr("Logs"); }, sizeOf(*m_views.logs, logs), m_views.logs),
             motif("votes", [] { return tr("Votes"); }, {760, std::min(1400.0, 1.2 * ui::votes::roomyHeight(m_session.state().nodes.size(), m_themes.theme()))}, m_views.votes),
             motif("charts", [] { return tr("Charts"); }, {1000, 800}, m_views.charts)};
@@ -132,12 +132,11 @@ void Exporter::exportPicture(const QString& motif)
     });
     QSettings settings;
     ui::exports::PictureDialog dialog(motifs(), m_themes, m_window);
-    dialog.choose(motif.isEmpty() ? settings.value(settingMotif).toString() : motif,
+    dialog.choose(motif.isEmpty() ? Stage::nameOf(m_views.stage->shown()) : motif,
                   static_cast<ui::exports::Format>(std::clamp(settings.value(settingFormat).toInt(), 0, 2)));
     if (dialog.exec() != QDialog::Accepted)
         return;
     const ui::exports::Format format = dialog.paper().format;
-    settings.setValue(settingMotif, dialog.motif().id);
     settings.setValue(settingFormat, static_cast<int>(format));
     const QString filter = format == ui::exports::Format::Png   ? tr("Pictures (*.png)")
                            : format == ui::exports::Format::Svg ? tr("Vector graphics (*.svg)")

@@ -14,7 +14,7 @@ class ClusterView;
 class LogsView;
 class VotesView;
 class Session;
-class SpaceTimeView;
+class SpaceTimePanel;
 class ThemeManager;
 namespace exports {
 struct Motif;
@@ -24,6 +24,7 @@ struct Motif;
 namespace app {
 
 class LessonController;
+class Stage;
 
 // Takes what the window shows out of it: pictures of its views, and the run as a film, a web page or sentences.
 class Exporter : public QObject {
@@ -32,10 +33,11 @@ class Exporter : public QObject {
 public:
     struct Views { // all of them; they outlive it
         ui::ClusterView* cluster = nullptr;
-        ui::SpaceTimeView* spaceTime = nullptr;
+        ui::SpaceTimePanel* messages = nullptr;
         ui::LogsView* logs = nullptr;
         ui::VotesView* votes = nullptr;
         ui::ChartsView* charts = nullptr;
+        const Stage* stage = nullptr;
     };
 
     Exporter(ui::Session& session, ui::ThemeManager& themes, QWidget* window);
@@ -44,7 +46,7 @@ public:
     void setLessons(const LessonController* lessons) { m_lessons = lessons; }
 
     bool isBusy() const { return m_film != nullptr || m_work.isBusy(); } // with a film, a transcript or a page
-    void exportPicture(const QString& motif = {}); // "space-time": proposed in the dialog
+    void exportPicture(const QString& motif = {}); // The dialog proposes it, or else the view on the stage.
     void exportFilm();
     void exportTranscript();
     void exportAs(const QString& format); // a name from raft::exportFormats()

@@ -5,6 +5,7 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/common/startoptions.h"
 #include "app/window/document/undo.h"
+#include "app/window/layout/stage.h"
 #include "app/window/tour/tourbar.h"
 #include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/storage/clusterdirectory.h"
@@ -20,6 +21,7 @@
 #include <QGuiApplication>
 #include <QMainWindow>
 #include <QSettings>
+#include <QUrlQuery>
 
 #include <future>
 
@@ -158,16 +160,17 @@ Opening RunController::openingOf(const std::shared_ptr<raft::cluster::LiveCluste
 }
 
 bool RunController::startLab(const raft::cluster::LabOptions& options,
-                             const raft::cluster::LabCluster::Pace& pace)
+                             const raft::cluster::LabCluster::Pace& pace, const Then& then)
 {
     return m_context.document.replace(
-        Deed::StartLab, {}, [this, options, pace](const Document::Progress&) -> raft::Result<Opening> {
+        Deed::StartLab, {}, [this, options, pace, then](const Document::Progress&) -> raft::Result<Opening> {
             if (const auto sound = raft::cluster::checkLab(options); !sound)
                 return sound.error();
             m_ownLab = options;
             m_ownLab->schedule.clear();
             m_ownLab->firstElectionAfter = {}; // A link may have given one node a head start.
             return Opening{.run = {std::make_unique<raft::cluster::Lab>(options, monitors()), {}, pace},
+                           .then = then,
                            .isNewCluster = options.schedule.empty()};
         });
 }
@@ -178,7 +181,9 @@ void RunController::openLink(const QString& link)
     if (!run)
         return complain(&m_context.window, Deed::StartLab, run.error());
     m_pageAddress = link.section(u'#', 0, 0).trimmed();
-    startLab(run->options, {.paused = true, .from = run->end + raft::Duration(1)});
+    const QString stage = QUrlQuery(link.section(u'#', 1).trimmed()).queryItemValue(QStringLiteral("stage"));
+    startLab(run->options, {.paused = true, .from = run->end + raft::Duration(1)},
+             [this, stage] { m_context.stage.choose(Stage::named(stage)); });
 }
 
 void RunController::copyLink()
@@ -192,8 +197,11 @@ void RunController::copyLink()
     if (const auto read = link ? raft::page::runOfLink(*link) : link.error();
         !read) // It may have too many events.
         link = read.error();
+    const Stage::View view = m_context.stage.shown();
+    const QString stage =
+        view == Stage::View::Cluster ? QString() : QStringLiteral("&stage=") + Stage::nameOf(view);
     if (link)
-        QGuiApplication::clipboard()->setText(m_pageAddress + QString::fromStdString(*link));
+        QGuiApplication::clipboard()->setText(m_pageAddress + QString::fromStdString(*link) + stage);
     m_context.say(
         link ? tr("Link copied. Paste it into a web page of Raftarium, or open it in another window.")
              : tr("There is no link to this run: %1.").arg(QString::fromStdString(link.error().message)));

@@ -23,7 +23,8 @@ public:
     void start(const StartOptions& options, TourBar& tour);
     // False if the user stays, or if it failed. A saved cluster opens in the background, and calls `ifNot` if that fails.
     bool startLive(const raft::cluster::LiveOptions& options, Chosen chosen, const Then& ifNot = {});
-    bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
+    bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace,
+                  const Then& then = {});
     void newCluster();
     void openLink(const QString& link); // see raftcore/teaching/page/runlink.h
     void copyLink();

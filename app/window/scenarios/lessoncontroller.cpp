@@ -6,6 +6,7 @@
 #include "app/window/layout/footer.h"
 #include "app/window/layout/panels.h"
 #include "app/window/layout/presenter.h"
+#include "app/window/layout/stage.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/harmcheck.h"
 #include "app/window/scenarios/keptattempts.h"
@@ -72,6 +73,8 @@ LessonController::LessonController(const WindowContext& context)
         if (isPresenting())
             arrangePresenter();
     });
+    connect(m_lesson, &LessonPlayer::stageChanged, this, &LessonController::arrangeStage);
+    connect(&context.stage, &Stage::changed, this, &LessonController::arrangePresenter);
     connect(m_editor, &LessonEditor::previewWanted, this, [this] {
         if (const auto lesson = m_editor->lesson())
             play(*lesson, {}, Entry::Preview);
@@ -157,22 +160,22 @@ void LessonController::connectProgress()
 
 void LessonController::makePresenter()
 {
-    Presenter::Stage stage;
-    stage.stays = {m_context.panels.dock(QStringLiteral("time"))};
-    stage.logs = m_context.panels.dock(QStringLiteral("logs"));
-    stage.logsRoom = [this] { return m_logs.room(m_context.themes.theme()).toSize(); };
-    stage.picture = &m_context.picture;
-    stage.next = [this] {
+    Presenter::Parts parts;
+    parts.stays = {m_context.panels.dock(QStringLiteral("time"))};
+    parts.logs = m_context.panels.dock(QStringLiteral("logs"));
+    parts.logsRoom = [this] { return m_logs.room(m_context.themes.theme()).toSize(); };
+    parts.middle = [this] { return &m_context.stage.middle(); };
+    parts.next = [this] {
         m_lesson->teller().isOn() || m_quiz->isShown() ? next() : m_context.session.stepForward();
     };
-    stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
-    stage.blanked = [this] {
+    parts.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
+    parts.blanked = [this] {
         if (m_context.session.isOnWay())
             m_context.session.pause();
     };
-    stage.captions = {&m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
-    stage.home = &m_context.task;
-    m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
+    parts.captions = {&m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
+    parts.home = &m_context.task;
+    m_presenter = new Presenter(m_context.window, m_context.themes, std::move(parts));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
         m_quiz->panel().setPresenting(isPresenting());
@@ -459,6 +462,7 @@ void LessonController::arrange()
          [this](const auto& commands) {
              return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
          }});
+    arrangeStage();
     arrangePresenter();
     m_context.actions.retranslate();
     m_context.actions.refresh();
@@ -526,13 +530,27 @@ void LessonController::measureLogs()
     m_logs.include(m_context.session.state());
 }
 
+// An exercise starts on the cluster, where most moves are made.
+void LessonController::arrangeStage()
+{
+    std::optional<Stage::View> wanted;
+    if (m_lesson->teller().isOn())
+        wanted = m_lesson->wantedStage();
+    else if (m_exercise->isOn())
+        wanted = Stage::View::Cluster;
+    m_context.stage.setWanted(wanted);
+}
+
 void LessonController::arrangePresenter()
 {
+    const bool fillsScreen = m_context.stage.shown() != Stage::View::Cluster;
     const QStringList usual{QStringLiteral("logs"), QStringLiteral("time")};
     std::vector<QDockWidget*> wanted;
     for (const QString& id : m_context.document.activity().wantedLayout().panels.value_or(usual)) {
         // Logs and Votes share one place.
         const bool isSideView = id == u"logs" || id == u"votes";
+        if (fillsScreen && (isSideView || id == u"legend" || id == u"time" || m_context.stage.holds(id)))
+            continue;
         const bool showsVotes = isSideView && m_context.document.activity().wantedView() == u"votes";
         QDockWidget* dock = m_context.panels.dock(showsVotes       ? QStringLiteral("votes")
                                                       : isSideView ? QStringLiteral("logs")

@@ -112,6 +112,7 @@ private:
     void arrange();
     void showBars();
     void measureLogs();
+    void arrangeStage();
     void arrangePresenter();
     void endActivity();
     void labelNeighbors();

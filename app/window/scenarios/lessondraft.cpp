@@ -112,6 +112,7 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
         note.step.why = moment.why;
         note.step.show = moment.show;
         note.step.view = moment.view;
+        note.step.stage = moment.stage;
         note.step.highlight = moment.highlight;
         note.step.seeAs = moment.seeAs;
         note.step.majorities = moment.majorities;

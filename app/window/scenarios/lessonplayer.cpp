@@ -58,6 +58,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::begun, this, [this] {
         m_choice = {};
+        m_stageChoice = {};
         m_context.session.seeAs({});
         m_panel->setStory(m_teller.story());
         setLead(m_context.comparison.isOn() ? Lead::Student : Lead::Lesson);
@@ -189,6 +190,7 @@ void LessonPlayer::showSpotlight()
                           ? m_teller.story().captions[caption].sheet
                           : ui::scenarios::Sheet::Lists());
     showViewpoint();
+    showStage();
     if (const QString view = wantedView(); std::exchange(m_view, view) != view)
         Q_EMIT viewChanged();
 }
@@ -214,6 +216,23 @@ void LessonPlayer::showViewpoint()
     const std::pair choice(wanted, !wanted.isEmpty() && !position.hasLeftCaption);
     if (std::exchange(m_choice, choice) != choice)
         m_context.session.seeAs(wanted);
+}
+
+// The way to a caption already has its view. A sheet lies on the picture, so it needs the cluster there.
+void LessonPlayer::showStage()
+{
+    const StoryTeller::Position position = m_teller.position();
+    if (moment() == nullptr || position.place != StoryPanel::Place::Story)
+        return;
+    const int ahead = position.caption + (position.hasLeftCaption ? 1 : 0);
+    const raft::scenario::ScenarioPlayer& player = *m_teller.player();
+    const raft::scenario::Moment& told =
+        player.moments()[static_cast<std::size_t>(std::clamp(ahead, 0, m_teller.story().words - 1))];
+    const bool hasSheet = ahead < m_teller.story().words && !player.stepOf(told).sheet.empty();
+    const std::pair choice(hasSheet ? Stage::View::Cluster : Stage::named(QString::fromStdString(told.stage)),
+                           hasSheet);
+    if (std::exchange(m_stageChoice, choice) != choice)
+        Q_EMIT stageChanged();
 }
 
 QString LessonPlayer::lessonToReview() const

@@ -3,6 +3,7 @@
 
 #include "app/window/common/windowcontext.h"
 #include "app/window/document/activity.h"
+#include "app/window/layout/stage.h"
 #include "app/window/scenarios/lessonfilm.h"
 #include "app/window/scenarios/storyteller.h"
 #include "ui/branches/branchtree.h"
@@ -43,6 +44,8 @@ public:
     // The student leads from a command or a click on Take over, until a click on Back, Next or Back to the lesson.
     [[nodiscard]] Lead lead() const { return m_lead; }
 
+    [[nodiscard]] Stage::View wantedStage() const { return m_stageChoice.first; }
+
     void next(); // reveals the answer to an open question first
     void previous();
     bool returnTo(ui::branches::BranchId branch);
@@ -51,6 +54,7 @@ public:
 Q_SIGNALS:
     void leadChanged();
     void viewChanged();
+    void stageChanged();
     void reached(int caption);
     void completed();
     void answered(bool isRight); // the first try at a question; Show answer is a wrong one
@@ -62,6 +66,7 @@ private:
     void showPosition();
     void showSpotlight();
     void showViewpoint();
+    void showStage();
     void showStep();
     void turn();
     void followBranches();
@@ -76,6 +81,8 @@ private:
     bool m_playsFork = false;
     QString m_view;                         // at the last viewChanged()
     std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come
+    // The lesson's latest view for the stage, and whether a sheet lies on it.
+    std::pair<Stage::View, bool> m_stageChoice;
     Lead m_lead = Lead::Lesson;
 };
 

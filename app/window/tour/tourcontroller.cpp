@@ -5,6 +5,7 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/document/comparison.h"
 #include "app/window/document/document.h"
+#include "app/window/layout/stage.h"
 #include "app/window/tour/tourbar.h"
 #include "app/window/tour/welcome.h"
 #include "ui/actions/actionregistry.h"
@@ -49,6 +50,7 @@ TourController::TourController(const WindowContext& context, TopBar& toolbar)
         })
         .does([this] {
             m_context.actions.trigger(QStringLiteral("view.workspace.learn"));
+            m_context.stage.choose(Stage::View::Cluster);
             m_isAskedFor = true;
             refresh();
             m_tour->setWanted(true);

@@ -100,7 +100,7 @@ struct Stage {
     QDockWidget *time = dock("time"), *logs = dock("logs");
     QString told;
     int shortcuts = 0;
-    app::Presenter presenter{window, themes, {{time}, &window, [this] { told += QLatin1Char('+'); }, [this] { told += QLatin1Char('-'); }}};
+    app::Presenter presenter{window, themes, {{time}, [this] { return &window; }, [this] { told += QLatin1Char('+'); }, [this] { told += QLatin1Char('-'); }}};
 };
 
 } // namespace

@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/layout/stage.h"
+
+#include "app/window/common/actionbuilder.h"
+#include "app/window/document/comparison.h"
+#include "raftcore/scenario/scenario.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/logs/logsview.h"
+#include "ui/session/session.h"
+#include "ui/spacetime/spacetimepanel.h"
+#include "ui/votes/votesview.h"
+
+#include <QBoxLayout>
+#include <QFocusEvent>
+#include <QTabBar>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace app {
+
+namespace {
+
+using raft::scenario::stageNames;
+
+struct StageView {
+    Stage::View view;
+    const char* panel;
+    Qt::Key key;
+    const char* title;
+    const char* description;
+};
+
+constexpr std::array stageViews{
+    StageView{Stage::View::Cluster, "", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Cluster"),
+              QT_TRANSLATE_NOOP("app::actions", "Shows the cluster in the middle of the window.")},
+    StageView{Stage::View::Logs, "logs", Qt::Key_5, QT_TRANSLATE_NOOP("app::actions", "Logs"),
+              QT_TRANSLATE_NOOP("app::actions", "Shows the logs in the middle of the window.")},
+    StageView{Stage::View::Votes, "votes", Qt::Key_6, QT_TRANSLATE_NOOP("app::actions", "Votes"),
+              QT_TRANSLATE_NOOP("app::actions", "Shows the votes in the middle of the window.")},
+    StageView{Stage::View::Messages, "spacetime", Qt::Key_7, QT_TRANSLATE_NOOP("app::actions", "Messages"),
+              QT_TRANSLATE_NOOP("app::actions", "Shows the messages in the middle of the window.")},
+};
+static_assert(stageViews.size() == stageNames.size());
+
+QString actionOf(Stage::View view)
+{
+    return QStringLiteral("view.stage.") + Stage::nameOf(view);
+}
+
+} // namespace
+
+// It passes the keyboard's focus on to its view, and keeps it while See as covers that view.
+class Stage::Room : public QWidget {
+public:
+    explicit Room(Stage& stage) : QWidget(stage.parentWidget()), m_stage(stage)
+    {
+        setObjectName(QStringLiteral("stageRoom"));
+        (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+        hide();
+    }
+
+    [[nodiscard]] bool isCovered() const
+    {
+        return m_stage.m_shown == View::Messages && !m_stage.m_session.viewpoint().isEmpty();
+    }
+
+    void passFocusOn(Qt::FocusReason reason)
+    {
+        const QList<QWidget*> parts = findChildren<QWidget*>();
+        const auto first = std::ranges::find_if(parts, [](const QWidget* part) {
+            return part->isVisible() && part->isEnabled() && (part->focusPolicy() & Qt::TabFocus) != 0;
+        });
+        if (first != parts.end() && !isCovered())
+            (*first)->setFocus(reason);
+    }
+
+protected:
+    void focusInEvent(QFocusEvent* event) override { passFocusOn(event->reason()); }
+
+private:
+    const Stage& m_stage;
+};
+
+Stage::Stage(const ui::Session& session, ui::ActionRegistry& actions, QWidget* parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_actions(actions)
+    , m_tabs(new QTabBar(this))
+    , m_tools(new QWidget(this))
+    , m_room(new Room(*this))
+{
+    m_tabs->setObjectName(QStringLiteral("stageTabs"));
+    m_tabs->setExpanding(false);
+    m_tabs->setElideMode(Qt::ElideNone);
+    m_tabs->setFocusPolicy(Qt::NoFocus); // Each tab has a key.
+    for (std::size_t tab = 0; tab < stageViews.size(); ++tab)
+        m_tabs->addTab({});
+    (new QHBoxLayout(m_tools))->setContentsMargins(0, 0, 0, 0);
+    // The buttons must not make the window wider.
+    m_tools->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_tabs, 0, Qt::AlignTop);
+    row->addWidget(m_tools, 1);
+    row->addStretch();
+}
+
+void Stage::setUp(const Views& views, const Comparison& comparison)
+{
+    m_views = views;
+    m_comparison = &comparison;
+    declareActions();
+    retranslate();
+    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
+        m_actions.trigger(actionOf(static_cast<View>(tab)));
+        follow(); // The action may have been refused.
+    });
+    connect(&comparison, &Comparison::changed, this, &Stage::follow);
+    connect(&m_session, &ui::Session::viewpointChanged, this, &Stage::followViewpoint);
+}
+
+void Stage::declareActions()
+{
+    const ActionMenu menu(m_actions, "view/stage", QT_TRANSLATE_NOOP("app::actions", "Stage"));
+    for (const StageView& each : stageViews) {
+        menu.action(actionOf(each.view))
+            .words(each.title, each.description)
+            .keys({QKeySequence(Qt::ALT | each.key)})
+            .checkedIf([this, view = each.view] { return m_shown == view; })
+            .unless([this] {
+                return m_comparison->isOn() ? std::optional(tr("Close the comparison first.")) : std::nullopt;
+            })
+            .does([this, view = each.view] {
+                choose(view);
+                middle().setFocus();
+            });
+    }
+}
+
+void Stage::retranslate()
+{
+    m_tabs->setAccessibleName(QCoreApplication::translate("app::actions", "Stage"));
+    for (const StageView& each : stageViews) {
+        const int tab = std::to_underlying(each.view);
+        m_tabs->setTabText(tab, QCoreApplication::translate("app::actions", each.title));
+        m_tabs->setTabToolTip(tab, m_actions.shortcutText(actionOf(each.view)));
+    }
+}
+
+void Stage::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+QString Stage::nameOf(View view)
+{
+    return QString::fromUtf8(stageNames.at(std::to_underlying(view)));
+}
+
+Stage::View Stage::named(const QString& name)
+{
+    const auto* found = std::ranges::find(stageNames, name.toStdString());
+    return found != stageNames.end() ? static_cast<View>(found - stageNames.begin()) : View::Cluster;
+}
+
+QString Stage::panelOf(View view)
+{
+    return QString::fromLatin1(stageViews.at(std::to_underlying(view)).panel);
+}
+
+Stage::View Stage::chosen() const
+{
+    return m_wanted ? m_chosenInLesson.value_or(*m_wanted) : m_own;
+}
+
+bool Stage::holds(const QString& panel) const
+{
+    return m_shown != View::Cluster && panel == panelOf(m_shown);
+}
+
+QWidget& Stage::room() const
+{
+    return *m_room;
+}
+
+QWidget& Stage::middle() const
+{
+    return m_shown == View::Cluster ? *m_views.picture : room();
+}
+
+void Stage::choose(View view)
+{
+    if (m_wanted)
+        m_chosenInLesson = view;
+    else
+        m_own = view;
+    follow();
+}
+
+void Stage::setWanted(std::optional<View> view)
+{
+    m_wanted = view;
+    m_chosenInLesson.reset();
+    follow();
+}
+
+void Stage::follow()
+{
+    const View view = m_comparison->isOn() ? View::Cluster : chosen();
+    const QSignalBlocker blocker(m_tabs);
+    m_tabs->setCurrentIndex(std::to_underlying(view));
+    if (view == m_shown)
+        return;
+    const QWidget* focus = window()->focusWidget();
+    const bool losesFocus = focus == nullptr || middle().isAncestorOf(focus) || isAncestorOf(focus)
+        || widgetOf(view)->isAncestorOf(focus);
+    if (losesFocus) // Qt would pass it on to some text field.
+        window()->setFocus();
+    moveViews(std::exchange(m_shown, view), view);
+    if (losesFocus)
+        middle().setFocus();
+    followViewpoint();
+    m_actions.refresh();
+    Q_EMIT changed();
+}
+
+QWidget* Stage::widgetOf(View view) const
+{
+    const std::array<QWidget*, stageViews.size()> widgets{m_views.picture, m_views.logs, m_views.votes,
+                                                          m_views.messages};
+    return widgets.at(std::to_underlying(view));
+}
+
+void Stage::moveViews(View from, View to)
+{
+    Q_ASSERT((from == View::Cluster) == (m_home == nullptr));
+    if (from == View::Messages)
+        m_views.messages->lendBar(nullptr);
+    if (from != View::Cluster) {
+        auto* panel = qobject_cast<QBoxLayout*>(std::exchange(m_home, nullptr)->layout());
+        panel->insertWidget(0, widgetOf(from), 1);
+        widgetOf(from)->show();
+    }
+    m_views.logs->setMagnified(to == View::Logs);
+    m_views.votes->setMagnified(to == View::Votes);
+    // Whoever gives the focus to the hidden picture gives it to the view that stands in its place.
+    m_views.picture->setFocusProxy(to == View::Cluster ? nullptr : m_room);
+    if (to == View::Cluster) {
+        m_room->hide();
+        m_views.picture->show();
+        return;
+    }
+    m_views.picture->hide();
+    m_home = widgetOf(to)->parentWidget();
+    m_room->layout()->addWidget(widgetOf(to));
+    if (to == View::Messages)
+        m_views.messages->lendBar(qobject_cast<QBoxLayout*>(m_tools->layout()));
+    widgetOf(to)->show();
+    m_room->show();
+}
+
+// The buttons of Messages tell of the whole cluster too, but lie outside its cover.
+void Stage::followViewpoint()
+{
+    const QWidget* focus = window()->focusWidget();
+    if (m_room->isCovered() && (m_room->isAncestorOf(focus) || isAncestorOf(focus)))
+        m_room->setFocus();
+    else if (focus == m_room) // The view can take the keys again, once its cover has heard of the change too.
+        QMetaObject::invokeMethod(
+            this,
+            [this] {
+                if (m_room->hasFocus())
+                    m_room->passFocusOn(Qt::OtherFocusReason);
+            },
+            Qt::QueuedConnection);
+    m_tools->setVisible(!m_room->isCovered());
+}
+
+} // namespace app
+
+#include "moc_stage.cpp" // NOLINT(bugprone-suspicious-include)
