@@ -15,6 +15,7 @@ raftarium_program(bench_picture SOURCES bench_picture.cpp LINK ui_cluster ui_the
 raftarium_program(bench_spacetime SOURCES bench_spacetime.cpp LINK ui_spacetime test_support_trace)
 raftarium_program(bench_logs SOURCES bench_logs.cpp LINK ui_logs Qt6::Test)
 raftarium_program(bench_votes SOURCES bench_votes.cpp LINK ui_votes raftcore_cluster Qt6::Test)
+raftarium_program(bench_messages SOURCES bench_messages.cpp LINK ui_spacetime raftcore_cluster Qt6::Test)
 raftarium_program(bench_charts SOURCES bench_charts.cpp LINK ui_charts test_support_trace)
 raftarium_program(bench_window SOURCES bench_window.cpp LINK app_window)
 raftarium_program(bench_embedded SOURCES bench_embedded.cpp LINK raftcore_node)

@@ -63,7 +63,7 @@ int main(int argc, char* argv[])
                .arg(static_cast<double>(store->memoryBytes()) / size, 0, 'f', 1);
     timer.start();
     Filter filter;
-    filter.lane = 1;
+    filter.hidden.set(1);
     index.setFilter(filter);
     out << QStringLiteral("another filter: %1 ms\n").arg(milliseconds(timer.nsecsElapsed()), 0, 'f', 1);
     index.setFilter({});

@@ -56,7 +56,7 @@ RULES = {
     "app": ({"raftcore", "app/support", "app/page"}, PLAIN),
 }
 # The few views that use more.
-ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"},
+ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"} | core("analysis/sequence"),
         "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs", "ui/votes"},
         "ui/position": {"ui/dialogs", "ui/logs"},
         "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}

@@ -12,15 +12,21 @@ raftarium_library(ui_spacetime
     diagramlegend.h
     diagrampainter.cpp
     diagrampainter.h
+    lanechooser.cpp
+    lanechooser.h
     linepainting.cpp
     markpainting.cpp
     markpainting.h
     marks.cpp
     marks.h
+    sheetpainter.cpp
+    sheetpainter.h
     spacetimeitems.cpp
     spacetimepanel.cpp
     spacetimepanel.h
     spacetimepointer.cpp
     spacetimeview.cpp
     spacetimeview.h
-  LINK ui_accessible ui_cluster ui_session ui_theme raftcore_narration ui_timeline Qt6::Widgets)
+    stepsview.cpp
+    stepsview.h
+  LINK ui_accessible ui_cluster ui_session ui_theme raftcore_sequence ui_timeline Qt6::Widgets)

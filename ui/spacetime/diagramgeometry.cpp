@@ -27,6 +27,12 @@ Time Frame::timeAt(double along) const
     return std::max(Time{}, range.from + Duration(offset));
 }
 
+double Frame::centre(std::size_t lane) const
+{
+    const auto place = std::ranges::lower_bound(shownLanes, lane) - shownLanes.begin();
+    return lanesFrom + pitch * (static_cast<double>(place) + 0.5) - scroll;
+}
+
 double Frame::acrossOf(std::size_t lane, MarkRow row) const
 {
     if (!hasRows() || row == MarkRow::On)
@@ -52,7 +58,11 @@ Frame frameOf(const FilteredRun& index, const Measures& measures, QSizeF size, D
     frame.faultLane = std::clamp(std::floor(share), measures.thinFaultLane, measures.faultLane);
     frame.lanesFrom = measures.axis + (faultLanes > 0 ? faultLanes * frame.faultLane + 2 : 0);
     frame.lanesTo = std::max(frame.lanesFrom + 1, width - measures.rest);
-    const auto count = static_cast<double>(std::max<std::size_t>(1, index.lanes()));
+    for (std::size_t lane = 0; lane < index.lanes(); ++lane) {
+        if (!index.filter().hidden[lane])
+            frame.shownLanes.push_back(lane);
+    }
+    const auto count = static_cast<double>(std::max<std::size_t>(1, frame.shownLanes.size()));
     frame.pitch = std::max(measures.smallestPitch, (frame.lanesTo - frame.lanesFrom) / count);
     frame.content = frame.pitch * count;
     frame.scroll = std::clamp(scroll, 0.0, std::max(0.0, frame.content - (frame.lanesTo - frame.lanesFrom)));
@@ -135,8 +145,8 @@ Hit hitTest(const Diagram& diagram, QPointF point, double reach)
     if (across < frame.faultsFrom)
         return {along >= frame.from ? Part::Axis : Part::Nothing, 0};
     if (across >= frame.lanesFrom && along < frame.from - 2) {
-        const auto lane = static_cast<std::size_t>(std::max(0.0, (across - frame.lanesFrom + frame.scroll) / frame.pitch));
-        return {static_cast<double>(lane) * frame.pitch < frame.content ? Part::Label : Part::Nothing, lane};
+        const auto place = static_cast<std::size_t>(std::max(0.0, (across - frame.lanesFrom + frame.scroll) / frame.pitch));
+        return place < frame.shownLanes.size() ? Hit{Part::Label, frame.shownLanes[place]} : Hit{};
     }
     for (std::size_t i = 0; i < diagram.violations.size(); ++i) {
         if (std::abs(diagram.violations[i].along - along) < reach * 0.7 && across < frame.lanesFrom + reach * 2)

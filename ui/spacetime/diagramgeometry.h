@@ -7,6 +7,8 @@
 #include <QLineF>
 #include <QRectF>
 
+#include <algorithm>
+
 namespace ui::spacetime {
 
 using timeline::Range;
@@ -40,6 +42,7 @@ struct Frame {
     double lanesFrom = 0, lanesTo = 0; // across: what is seen of the lanes
     double pitch = 20, content = 0;    // from lane to lane; of all of them
     double scroll = 0;
+    std::vector<std::size_t> shownLanes; // ascending
     double thick = 8;                  // a lane
     double glyph = 10;                 // of a mark on a lane, and of what a message carries
     double small = 10;                 // of a mark beside it
@@ -56,10 +59,10 @@ struct Frame {
     double alongOf(raft::Time at) const { return alongOf(at.count()); }
     raft::Time timeAt(double along) const; // beyond the ends, too; never below 0
     double microsecondsPerPixel() const;
-    double centre(std::size_t lane) const { return lanesFrom + pitch * (static_cast<double>(lane) + 0.5) - scroll; }
+    double centre(std::size_t lane) const; // of a hidden lane: that of the next one that is shown
     double acrossOf(std::size_t lane, MarkRow row) const; // where marks of this row stand
     bool hasRows() const { return pitch >= 2.2 * small + thick; } // else all marks stand on the lane
-    bool showsLane(std::size_t lane) const { return centre(lane) + pitch / 2 > lanesFrom && centre(lane) - pitch / 2 < lanesTo; }
+    bool showsLane(std::size_t lane) const { return std::ranges::binary_search(shownLanes, lane) && centre(lane) + pitch / 2 > lanesFrom && centre(lane) - pitch / 2 < lanesTo; }
 };
 
 struct LaneShape {

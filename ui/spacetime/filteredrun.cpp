@@ -13,7 +13,7 @@ void Filter::set(Category category, bool on)
 
 bool Filter::passes(const MessageLine& line) const
 {
-    return has(static_cast<Category>(line.category)) && (!lane || line.from == *lane || line.to == *lane)
+    return has(static_cast<Category>(line.category)) && !hidden[line.from] && !hidden[line.to]
         && (!term || line.term == *term);
 }
 
@@ -21,7 +21,7 @@ bool Filter::passes(MarkKind kind, std::size_t at, raft::Term in) const
 {
     const Category category = categoryOf(kind);
     const bool isAlways = category == Category::Faults || category == Category::Members;
-    return (isAlways || has(category)) && (!lane || at == *lane)
+    return (isAlways || has(category)) && (at >= hidden.size() || !hidden[at])
         && (!term || in.value() == *term || category == Category::Faults);
 }
 
@@ -52,7 +52,7 @@ void FilteredRun::setFilter(const Filter& filter)
 
 void FilteredRun::narrow(std::size_t firstLine)
 {
-    for (std::size_t i = firstLine; (m_filter.lane || m_filter.term) && i < lines().size(); ++i) {
+    for (std::size_t i = firstLine; m_filter.narrows() && i < lines().size(); ++i) {
         if (const MessageLine line = lines()[i]; m_filter.passes(line))
             m_narrowed[line.category].push_back(static_cast<std::uint32_t>(i));
     }
@@ -61,7 +61,7 @@ void FilteredRun::narrow(std::size_t firstLine)
 const FilteredRun::Numbers& FilteredRun::shown(Category category) const
 {
     const auto number = static_cast<std::size_t>(category);
-    return m_filter.lane || m_filter.term || !m_filter.has(category) ? m_narrowed[number]
+    return m_filter.narrows() || !m_filter.has(category) ? m_narrowed[number]
                                                                      : lines().ofCategory(number);
 }
 

@@ -12,10 +12,11 @@ inline constexpr auto heartbeats = static_cast<std::uint8_t>(Category::Heartbeat
 // What of a run is drawn. Crashes, pauses, faults and violations always are.
 struct Filter {
     std::uint32_t categories = ~0U;   // bit i = Category i
-    std::optional<std::uint8_t> lane; // what this node sends, receives and does
+    std::bitset<raft::index::PacketTable::mostRows> hidden; // lanes
     std::optional<std::uint32_t> term;
     friend bool operator==(const Filter&, const Filter&) = default;
 
+    bool narrows() const { return hidden.any() || term; }
     bool has(Category category) const { return ((categories >> static_cast<unsigned>(category)) & 1U) != 0; }
     void set(Category category, bool on);
     bool passes(const MessageLine& line) const;
@@ -55,7 +56,7 @@ private:
     std::shared_ptr<const raft::trace::TraceStore> m_store;
     raft::index::RunIndex m_run;
     Filter m_filter;
-    std::array<Numbers, categoryCount> m_narrowed; // empty unless the filter names a lane or a term
+    std::array<Numbers, categoryCount> m_narrowed; // empty unless the filter hides a lane or names a term
 };
 
 } // namespace ui::spacetime

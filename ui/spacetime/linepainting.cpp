@@ -66,7 +66,7 @@ void DiagramPainter::drawFlow()
     const bool down = m_frame.isDownwards();
     for (std::size_t gap = 0; gap < flow.gaps; ++gap) {
         const double begin = m_frame.centre(gap) + m_frame.thick / 2 + 1, end = m_frame.centre(gap + 1) - m_frame.thick / 2 - 1;
-        if (end < m_frame.lanesFrom || begin > m_frame.lanesTo)
+        if (end <= begin || end < m_frame.lanesFrom || begin > m_frame.lanesTo)
             continue;
         const auto columns = static_cast<int>(flow.columns);
         const auto color = [&](const Flow::Cell& cell) {
@@ -272,12 +272,13 @@ void DiagramPainter::drawConeArea(const Cone& cone, bool past)
         const bool isNone = past ? reach.before == 0 : reach.after == Cone::none;
         return isNone ? far : std::clamp(m_frame.alongOf(past ? reach.beforeAt : reach.afterAt), m_frame.from, m_frame.to);
     };
-    const double first = std::max(m_frame.lanesFrom, m_frame.centre(0) - m_frame.pitch / 2);
-    const double last = std::min(m_frame.lanesTo, m_frame.centre(cone.lanes.size() - 1) + m_frame.pitch / 2);
-    area << m_frame.at(far, first) << m_frame.at(along(cone.lanes.front()), first);
-    for (std::size_t lane = 0; lane < cone.lanes.size(); ++lane)
+    const std::vector<std::size_t>& lanes = m_frame.shownLanes;
+    const double first = std::max(m_frame.lanesFrom, m_frame.centre(lanes.front()) - m_frame.pitch / 2);
+    const double last = std::min(m_frame.lanesTo, m_frame.centre(lanes.back()) + m_frame.pitch / 2);
+    area << m_frame.at(far, first) << m_frame.at(along(cone.lanes[lanes.front()]), first);
+    for (const std::size_t lane : lanes)
         area << m_frame.at(along(cone.lanes[lane]), m_frame.centre(lane));
-    area << m_frame.at(along(cone.lanes.back()), last) << m_frame.at(far, last);
+    area << m_frame.at(along(cone.lanes[lanes.back()]), last) << m_frame.at(far, last);
     m_painter.setPen(Qt::NoPen);
     m_painter.setBrush(m_theme.color(past ? ColorRole::Accent : ColorRole::Good, m_theme.isDark() ? 0.14 : 0.1));
     m_painter.drawPolygon(area);
@@ -291,7 +292,7 @@ void DiagramPainter::drawConeArea(const Cone& cone, bool past)
 
 void DiagramPainter::drawCone(const Cone& cone)
 {
-    if (cone.lanes.empty())
+    if (m_frame.shownLanes.empty() || cone.lanes.size() <= m_frame.shownLanes.back())
         return;
     m_painter.save();
     m_painter.setRenderHint(QPainter::Antialiasing);

@@ -15,23 +15,33 @@ class QToolButton;
 
 namespace ui {
 
-// The space-time diagram under its bar: what is shown, which way time runs, how much of it, and saving it as a picture.
+class LaneChooser;
+class StepsView;
+
+// The view Messages under its bar. It shows the diagram by steps or by time, with the same lanes and at the same place.
 class SpaceTimePanel : public QWidget {
     Q_OBJECT
 
 public:
+    enum class Scale : std::uint8_t { Steps, Time };
+
     SpaceTimePanel(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
-    SpaceTimeView* view() const { return m_view; }
+    SpaceTimeView* view() const { return m_view; } // by time
+    StepsView* steps() const { return m_steps; }
+    Scale scale() const { return m_scale; }
+    void setScale(Scale scale);
     void toggleDirection();
+    void drawOn(QPainter& painter, QSizeF size, const Theme& theme); // what it shows, as a picture
     void lendBar(QBoxLayout* row); // Its buttons go to the end of that row, or back if it is null.
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void pictureWanted(); // of the diagram, as a file
+    void menuWanted(QPoint global); // for the instant at the playhead
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
@@ -42,6 +52,8 @@ private:
 
     QToolButton* addTool(const char* icon, std::function<void()> does);
     void addChips();
+    QToolButton* addScale(Scale scale);
+    void takeLanes();
     void toggle(Category category, bool on);
     void fillFilters();
     void retranslate();
@@ -52,11 +64,17 @@ private:
     Session& m_session;
     ThemeManager& m_themes;
     SpaceTimeView* m_view;
+    StepsView* m_steps;
+    Scale m_scale = Scale::Steps;
     QWidget* m_bar;
+    LaneChooser* m_lanes;
     QWidget* m_chipRow;
     QToolButton* m_filters;
     QLabel* m_what;
     QWidget* m_legend;
+    QToolButton* m_bySteps = nullptr;
+    QToolButton* m_byTime = nullptr;
+    QToolButton* m_fold = nullptr;
     QToolButton* m_key = nullptr;
     QToolButton* m_cone = nullptr;
     QToolButton* m_turn = nullptr;

@@ -307,12 +307,13 @@ void SpaceTimeView::stepEvent(bool forward)
 
 void SpaceTimeView::stepLane(int by)
 {
-    if (m_index.lanes() == 0)
-        return;
-    const int last = static_cast<int>(m_index.lanes()) - 1;
-    const int lane = chosenLane() ? std::clamp(*chosenLane() + by, 0, last) : by > 0 ? 0 : last;
-    choose(NodeRef{m_index.lives().nodes()[static_cast<std::size_t>(lane)].id});
     const Frame frame = frameNow();
+    if (frame.shownLanes.empty())
+        return;
+    const int last = static_cast<int>(frame.shownLanes.size()) - 1;
+    const auto now = std::ranges::lower_bound(frame.shownLanes, std::size_t(chosenLane().value_or(0))) - frame.shownLanes.begin();
+    const int lane = chosenLane() ? std::clamp(static_cast<int>(now) + by, 0, last) : by > 0 ? 0 : last;
+    choose(NodeRef{m_index.lives().nodes()[frame.shownLanes[static_cast<std::size_t>(lane)]].id});
     QScrollBar* bar = frame.isDownwards() ? horizontalScrollBar() : verticalScrollBar();
     const double top = lane * frame.pitch;
     if (top < bar->value())

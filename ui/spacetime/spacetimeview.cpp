@@ -58,7 +58,7 @@ SpaceTimeView::~SpaceTimeView() = default;
 
 void SpaceTimeView::retranslate()
 {
-    setAccessibleName(tr("Space-time diagram"));
+    setAccessibleName(tr("Messages by time"));
     setAccessibleDescription(tr("Each node has a lane. Messages are arrows and events are marks. The arrow keys move between events and lanes. "
                                 "Hold Shift to scroll instead. Plus and Minus zoom, and 0 shows the whole run. "
                                 "Return goes to the selected event. End returns to the present."));
@@ -236,6 +236,7 @@ void SpaceTimeView::showAt(Time time)
 void SpaceTimeView::setFilter(const Filter& filter)
 {
     m_index.setFilter(filter);
+    updateScrollBar();
     redraw();
     Q_EMIT changed();
 }

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/labels.h"
 
 #include "raftcore/analysis/narration/actioneffects.h"
+#include "raftcore/analysis/narration/folding.h"
 #include "raftcore/analysis/narration/pagereader.h"
 #include "raftcore/analysis/narration/repeats.h"
 #include "raftcore/cluster/commands/commandcodec.h"
@@ -142,7 +143,7 @@ public:
         if (m_clients.empty())
             return false;
         if (isMishap(event) && (category == Category::Replication || category == Category::Clients))
-            return std::ranges::any_of(m_clients, [](const auto& client) { return client.second; });
+            return isRunning();
         if (const auto* request = std::get_if<Requested>(&event.body))
             return m_clients.contains(request->client);
         if (const auto* reply = std::get_if<Responded>(&event.body))
@@ -160,7 +161,36 @@ public:
             && m_others.upper_bound(commit->from) == m_others.upper_bound(commit->to);
     }
 
+    // Whether a message carries or answers nothing but entries of streams.
+    bool includes(const raft::NodeId& from, const PacketSent& sent)
+    {
+        if (m_clients.empty())
+            return false;
+        if (const auto* request = std::get_if<raft::AppendEntries>(&sent.msg)) {
+            return std::ranges::all_of(request->entries,
+                                       [this](const raft::EntryPtr& entry) { return m_clients.contains(entry->client); });
+        }
+        if (const auto* reply = std::get_if<raft::EntriesAccepted>(&sent.msg)) {
+            return m_first && reply->prevLogIndex.next() >= *m_first
+                && m_others.upper_bound(reply->prevLogIndex) == m_others.upper_bound(reply->matchIndex);
+        }
+        if (const auto* forward = std::get_if<raft::Forward>(&sent.msg)) {
+            const bool isOfStream = !forward->entries.empty() && m_clients.contains(forward->entries.front().client);
+            if (!isOfStream)
+                m_otherForwards.emplace(from, forward->request);
+            return isOfStream;
+        }
+        if (const auto* result = std::get_if<raft::ForwardResult>(&sent.msg))
+            return !m_otherForwards.contains({sent.to, result->request});
+        return std::holds_alternative<raft::EntriesRejected>(sent.msg) && isRunning();
+    }
+
 private:
+    bool isRunning() const
+    {
+        return std::ranges::any_of(m_clients, [](const auto& client) { return client.second; });
+    }
+
     static bool isMishap(const Event& event)
     {
         if (const auto* lost = std::get_if<PacketLost>(&event.body))
@@ -174,6 +204,7 @@ private:
     std::map<std::string, bool> m_clients; // and whether each one's stream runs
     std::optional<raft::Index> m_first;    // of a stream's entries
     std::set<raft::Index> m_others;        // the other entries since a stream began
+    std::set<std::pair<raft::NodeId, std::uint64_t>> m_otherForwards; // likewise, by sender and number
 };
 
 // Recognizes the events that the row of an election sums up, from the pre-votes to the commit of the winner's no-op.
@@ -243,6 +274,9 @@ public:
         note.label.isOfElection =
             m_elections.includes(event, static_cast<Category>(note.label.category), timeline)
             && !note.label.commitsOwnEntry;
+        const auto* sent = std::get_if<PacketSent>(&event.body);
+        const bool isOfStream = sent != nullptr ? m_stream.includes(event.node, *sent) : note.label.isOfStream;
+        note.label.fold = static_cast<std::uint8_t>(m_folding.of(event, packet, isOfStream, note.label.step, timeline));
         if (const std::uint64_t action = m_actions.actionOf(event, note.label, timeline)) {
             note.label.isRepeat = true; // Like a repeat, it shares the row of an earlier event.
             note.repeatOf = action;
@@ -346,6 +380,7 @@ private:
     OwnEntries m_ownEntries;
     StreamRoutine m_stream;
     ElectionParts m_elections;
+    Folding m_folding;
     ActionEffects m_actions;
     Narrator m_narrator;
     std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>

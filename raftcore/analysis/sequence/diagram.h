@@ -21,13 +21,14 @@ struct View {
     double width = 0, height = 0;
     double em = 14; // the size of the type
     TextWidth widthOf = estimatedWidth;
-    std::uint64_t playhead = 0; // the last event that has happened; later ones are dim
+    std::uint64_t playhead = 0; // the last event that has happened
     raft::Time now{};           // at the playhead
     std::uint64_t horizon = 0;  // Nothing after this event shows. It is at least the playhead.
     // An event of the step that the sentence tells, or 0. That step is never folded, and its message is in focus.
     std::uint64_t told = 0;
     Subject selected{}; // A message comes into focus. A request or an entry brings out its story.
     bool hasPlayhead = true; // whether a line marks it while it is before the horizon
+    bool isPlaying = false;  // The playhead moves by itself, which does not take the user's place away.
 };
 
 // Messages, by steps. It keeps the user's place in the run and choices, and lays out one sheet at a time. The work
@@ -40,7 +41,7 @@ public:
     void showFrom(std::uint64_t event); // until the playhead moves
     void showUpTo(const View& view, std::uint64_t event);
     void scroll(const View& view, int steps); // from the last sheet; negative is back in time
-    void follow() { m_first = 0; }            // back to the playhead
+    void follow();                            // back to the playhead
 
     void unfold(EventRange events); // and shows them
     void foldAll();
@@ -52,10 +53,12 @@ public:
 private:
     std::vector<raft::NodeId> m_hidden;
     std::vector<EventRange> m_unfolded;
-    std::uint64_t m_first = 0;    // of the last sheet; 0 = it follows from the playhead
-    std::uint64_t m_last = 0;     // of a sheet that the user wants to end there; otherwise 0
-    std::uint64_t m_playhead = 0; // at the last sheet
-    bool m_isPlaced = false;      // by the user, since then
+    std::uint64_t m_first = 0; // of the last sheet; 0 = it follows from the playhead
+    bool m_isPlaced = false;   // by the user, since the playhead last moved
+    // These are as they were for the last sheet.
+    std::uint64_t m_playhead = 0;
+    Subject m_selected;
+    bool m_hasLater = false;
 };
 
 } // namespace ui::sequence

@@ -80,7 +80,7 @@ struct Figure {
     Text text{};
     Type type = Type::Plain;
     std::uint64_t term = 0;
-    bool isDim = false;                // It lies after the playhead, or outside the selected story.
+    bool isDim = false;                // It is no part of the selected story.
     std::optional<std::size_t> item{}; // into Sheet::items
 };
 
@@ -107,9 +107,9 @@ struct Item {
 struct Sheet {
     double width = 0, height = 0; // It is higher than was asked for if the lanes need that.
     double em = 0;                // It is smaller than was asked for if the lanes or the story need that.
-    std::vector<Figure> figures;  // from back to front
-    std::vector<Item> items;      // the lanes, and then the others in the order of their first events
-    EventRange events;            // that it covers
+    std::vector<Figure> figures{}; // from back to front
+    std::vector<Item> items{};     // the lanes, and then the others in the order of their first events
+    EventRange events{};          // that it covers
     bool hasEarlier = false, hasLater = false;
 
     [[nodiscard]] std::optional<std::size_t> itemAt(Point point) const;

@@ -115,18 +115,18 @@ private Q_SLOTS:
         Filter filter;
         filter.categories = 0;
         filter.set(Category::Elections, true);
-        filter.lane = std::uint8_t{1};
+        filter.hidden.set().reset(1).reset(2);
         index.setFilter(filter);
         QVERIFY(index.shown(Category::Replication).empty());
         QVERIFY(!index.shown(Category::Elections).empty());
         for (const std::uint32_t line : index.shown(Category::Elections))
-            QVERIFY(index.lines()[line].from == 1 || index.lines()[line].to == 1);
+            QCOMPARE(std::pair(index.lines()[line].from + index.lines()[line].to, index.lines()[line].from * index.lines()[line].to), std::pair(3, 2));
         for (std::uint64_t n = 1; n <= store->size(); ++n) {
             if (const auto& event = index.events().classOf(n); event.is<Stopped, raft::EntryAppended>())
-                QCOMPARE(index.showsMark(n), event.row == 1 && event.is<Stopped>());
+                QCOMPARE(index.showsMark(n), (event.row == 1 || event.row == 2) && event.is<Stopped>());
         }
         const auto term = index.lines()[index.shown(Category::Elections).front()].term;
-        filter.lane.reset();
+        filter.hidden.reset();
         filter.term = term;
         index.setFilter(filter);
         for (const std::uint32_t line : index.shown(Category::Elections))

@@ -23,6 +23,7 @@ namespace {
 struct World {
     World()
     {
+        panel.setScale(SpaceTimePanel::Scale::Time);
         panel.resize(1200, 340);
         panel.show();
         session.open(cluster, store);

@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/sequence/spacing.h"
+
+#include "raftcore/analysis/sequence/words.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ui::sequence {
+
+namespace {
+
+constexpr double margin = 0.7;       // around the sheet
+constexpr double largestPitch = 9;   // Beyond it, arrows are too steep to follow.
+constexpr double shortestRun = 1.3;  // of an arrow along the lanes, so that it slants
+constexpr double runPerLane = 0.25;  // more for each lane that it passes
+constexpr double nudge = 0.4;        // by which a beat moves on while its words have no room
+constexpr double shortOfLane = 0.42; // of the pitch: how far from its receiver an arrow ends that does not arrive
+constexpr double symbolPadding = 0.6;
+
+Box boxOf(const Words& words, Point center)
+{
+    return Box::around(center, words.width + 2 * labelMargin, lineHeight);
+}
+
+Point pointAt(const PlacedArrow& arrow, double y)
+{
+    const double height = arrow.tip.y - arrow.tail.y;
+    return {arrow.tail.x + (arrow.tip.x - arrow.tail.x) * (height == 0 ? 0.5 : (y - arrow.tail.y) / height), y};
+}
+
+// The places on an arrow that lie between the lanes, beginning at its tail and in the middle of each gap.
+std::vector<Point> placesOn(const PlacedArrow& arrow, const Grid& grid)
+{
+    const double direction = arrow.tip.y < arrow.tail.y ? -1 : 1;
+    const double free = (grid.pitch - Grid::smallestPitch) / 2;
+    const double tailLane = std::round((arrow.tail.y - grid.top) / grid.pitch);
+    const auto gaps = static_cast<int>(std::ceil(std::abs(arrow.tip.y - arrow.tail.y) / grid.pitch));
+    std::vector<Point> places;
+    for (int gap = 0; gap < gaps; ++gap) {
+        const double middle = grid.top + grid.pitch * (tailLane + direction * (gap + 0.5));
+        for (const double share : {0.0, -0.45, 0.45, -0.9, 0.9}) {
+            const double y = middle + direction * share * free;
+            if ((share == 0 || free > lineHeight / 4) && (arrow.tip.y - y) * direction >= 0)
+                places.push_back(pointAt(arrow, y));
+        }
+    }
+    if (places.empty())
+        places.push_back({(arrow.tail.x + arrow.tip.x) / 2, arrow.tip.y});
+    return places;
+}
+
+class Spacer {
+public:
+    Spacer(const Plot& plot, const Grid& grid, double slack)
+        : m_plot(plot)
+        , m_grid(grid)
+        , m_slack(slack)
+        , m_x(grid.start)
+        , m_leftmost(grid.left)
+        , m_laneFree(grid.lanes, grid.start)
+        , m_tails(plot.arrows.size())
+        , m_isNamed(plot.arrows.size())
+    { }
+
+    Spacing place(std::size_t first, std::size_t end)
+    {
+        m_spacing.first = first;
+        m_spacing.right = m_x;
+        for (std::size_t i = first; i < end && m_spacing.right <= m_grid.right; ++i) {
+            const Beat& beat = m_plot.beats[i];
+            if (i > first && (beat.step != m_plot.beats[i - 1].step || beat.lane != m_plot.beats[i - 1].lane))
+                m_x += stepGap * m_slack;
+            m_spacing.beats.push_back(std::visit([&](const auto& what) { return add(what, beat); }, beat.what));
+            reach(m_x);
+        }
+        for (std::size_t i = 0; i < m_tails.size() && m_spacing.right <= m_grid.right; ++i) {
+            if (m_tails[i])
+                addArrow(i, nullptr);
+        }
+        return std::move(m_spacing);
+    }
+
+private:
+    void reach(double x) { m_spacing.right = std::max(m_spacing.right, x); }
+
+    [[nodiscard]] bool isFree(const Box& box) const
+    {
+        return box.left >= m_leftmost
+            && std::none_of(m_taken.rbegin(), m_taken.rend(), [&box](const Box& each) { return each.overlaps(box); });
+    }
+
+    void take(const Box& box)
+    {
+        m_taken.push_back(box);
+        reach(box.right);
+    }
+
+    // Moves on until the words fit, with their middle `offset` after the beat.
+    Label addWords(const Words& words, double offset, double y)
+    {
+        while (!isFree(boxOf(words, {m_x + offset, y})))
+            m_x += nudge;
+        take(boxOf(words, {m_x + offset, y}));
+        return {&words, m_taken.back()};
+    }
+
+    PlacedBeat add(const Departure& departure, const Beat& beat)
+    {
+        m_x = std::max(m_x, m_laneFree[beat.lane]);
+        m_tails[departure.arrow] = m_x;
+        return {m_x};
+    }
+
+    PlacedBeat add(const Arrival& arrival, const Beat& beat)
+    {
+        addArrow(arrival.arrow, &beat);
+        return {m_x};
+    }
+
+    PlacedBeat add(const Note& note, const Beat& beat)
+    {
+        PlacedBeat placed{.width = widthOfSymbol(note)};
+        m_x = std::max(m_x, m_laneFree[beat.lane]);
+        if (!note.above.isEmpty()) {
+            const double y = m_grid.yOf(beat.lane) - (symbolHeight + lineHeight) / 2;
+            placed.label = addWords(note.above, std::max(placed.width, symbolHeight) / 2, y);
+        }
+        placed.x = m_x;
+        m_laneFree[beat.lane] = m_x + placed.width + (placed.width > 0 ? 0.1 : 0);
+        reach(m_x + placed.width);
+        return placed;
+    }
+
+    PlacedBeat add(const Incident& incident, const Beat& /*beat*/)
+    {
+        const Label label = addWords(incident.words, incident.words.width / 2, m_grid.incidentsY());
+        return {m_x, 0, label};
+    }
+
+    PlacedBeat add(const Band& band, const Beat& /*beat*/)
+    {
+        // The words of an incident stand above the band.
+        double left = std::max(m_x, std::ranges::max(m_laneFree));
+        for (const Box& box : m_taken)
+            left = std::max(left, box.center().y > m_grid.incidentsY() + labelMargin ? box.right : 0);
+        const double width = std::ranges::max(band.lines, {}, &Words::width).width + symbolPadding;
+        m_leftmost = m_x = left + labelMargin + width;
+        return {left + labelMargin, width};
+    }
+
+    // Where an arrow ends across the lanes. One that a cut has stopped ends at the last cut on its way.
+    [[nodiscard]] double tipOf(const Arrow& arrow, const Beat* end) const
+    {
+        const bool isDownward = arrow.to > arrow.from;
+        const double direction = isDownward ? 1 : -1;
+        if (end != nullptr && arrow.end == Arrow::End::Cut) {
+            for (std::size_t lane = arrow.to; lane != arrow.from; isDownward ? --lane : ++lane) {
+                if (end->cuts[isDownward ? lane : lane + 1])
+                    return m_grid.yOf(lane) - direction * m_grid.pitch / 2;
+            }
+        }
+        if (end != nullptr && arrow.end == Arrow::End::ReceiverDown)
+            return m_grid.yOf(arrow.to);
+        const double away = std::max(shortOfLane * m_grid.pitch, Grid::smallestPitch / 2);
+        return m_grid.yOf(arrow.to) - direction * (end == nullptr || arrow.isLost() ? away : barHeight * 0.7);
+    }
+
+    // The words of a lost arrow stand after its cross, and those of any other on it.
+    bool tryLabel(PlacedArrow& placed, const Words& words, bool hasCross)
+    {
+        const Box cross = Box::around(placed.tip, crossSize, crossSize);
+        const bool isOnLane = std::abs(placed.tip.y - m_grid.yOf(m_plot.arrows[placed.arrow].to)) < barHeight;
+        if (hasCross && !isFree(cross))
+            return false;
+        const std::vector<Point> places = hasCross && !isOnLane
+            ? std::vector<Point>{{cross.right + labelMargin + words.width / 2 + 0.01, placed.tip.y}}
+            : placesOn(placed, m_grid);
+        const auto free = std::ranges::find_if(places, [&](Point each) { return isFree(boxOf(words, each)); });
+        if (!words.isEmpty() && free == places.end())
+            return false;
+        if (!words.isEmpty()) {
+            take(boxOf(words, *free));
+            placed.label = {&words, m_taken.back()};
+        }
+        if (hasCross)
+            take(cross);
+        return true;
+    }
+
+    // `end` is null if the arrow does not end on this sheet.
+    void addArrow(std::size_t position, const Beat* end)
+    {
+        const Arrow& arrow = m_plot.arrows[position];
+        const std::optional<double> tail = std::exchange(m_tails[position], std::nullopt);
+        const bool isNaming = (arrow.mayName || end == nullptr) && !m_isNamed[arrow.broadcast];
+        const Words& words = isNaming ? arrow.name : arrow.remark;
+        const double direction = arrow.to > arrow.from ? 1 : -1;
+        const double passed = std::abs(m_grid.yOf(arrow.to) - m_grid.yOf(arrow.from)) / m_grid.pitch;
+        const bool hasCross = end != nullptr && arrow.isLost();
+        PlacedArrow placed{position,
+                           {tail.value_or(m_grid.left), m_grid.yOf(arrow.from) + direction * barHeight * 0.7},
+                           {0, tipOf(arrow, end)},
+                           tail.has_value(),
+                           end != nullptr};
+        const double run = (shortestRun + runPerLane * std::min(passed, 4.0)) * std::sqrt(m_slack);
+        m_x = std::max(m_x, placed.tail.x + run);
+        const bool reachesLane = end != nullptr && (!hasCross || arrow.end == Arrow::End::ReceiverDown);
+        if (reachesLane)
+            m_x = std::max(m_x, m_laneFree[arrow.to] + (hasCross ? crossSize / 2 : 0));
+        placed.tip.x = m_x;
+        while (!tryLabel(placed, words, hasCross))
+            placed.tip.x = m_x += nudge;
+        if (reachesLane)
+            m_laneFree[arrow.to] = m_x + (hasCross ? crossSize / 2 : 0.15);
+        m_isNamed[arrow.broadcast] = m_isNamed[arrow.broadcast] || isNaming;
+        m_spacing.arrows.push_back(placed);
+        reach(m_x);
+    }
+
+    const Plot& m_plot;
+    const Grid& m_grid;
+    double m_slack;
+    double m_x;        // of the last beat
+    double m_leftmost; // for words: the lanes' names or the last band end here
+    std::vector<double> m_laneFree;
+    std::vector<std::optional<double>> m_tails; // of the arrows that have left and not ended
+    std::vector<bool> m_isNamed;                // by broadcast
+    std::vector<Box> m_taken;
+    Spacing m_spacing;
+};
+
+} // namespace
+
+double Grid::heightFor(std::size_t lanes)
+{
+    const Grid grid{.lanes = lanes};
+    return grid.restY() - grid.incidentsY() + lineHeight + margin;
+}
+
+Grid gridOf(const View& view, const std::vector<Lane>& lanes, double em)
+{
+    Grid grid{.right = view.width / em - margin, .lanes = lanes.size()};
+    for (const Lane& lane : lanes)
+        grid.left = std::max(grid.left, 2 * margin + lane.name.width);
+    const Text term = SequenceTr::tr("term %1").arg(text::of(view.run.timeline().highestTerm()));
+    grid.start = grid.left + measured(view, term, Type::Small).width + symbolPadding + stepGap;
+    const double spare = std::max(0.0, view.height / em - Grid::heightFor(lanes.size()));
+    const auto gaps = static_cast<double>(lanes.size() - 1);
+    grid.pitch = std::min(largestPitch, Grid::smallestPitch + spare / std::max(1.0, gaps));
+    const double unused = spare - (grid.pitch - Grid::smallestPitch) * gaps;
+    grid.top = (margin + lineHeight + unused) / 2 - grid.incidentsY();
+    return grid;
+}
+
+double widthOfSymbol(const Note& note)
+{
+    switch (note.symbol) {
+    case Symbol::None:
+        return 0;
+    case Symbol::Timeout:
+    case Symbol::Dot:
+        return 0.9;
+    case Symbol::Crown:
+    case Symbol::Crash:
+        return symbolHeight;
+    case Symbol::Term:
+    case Symbol::Entry:
+    case Symbol::Commit:
+        break;
+    }
+    return note.inside.width + symbolPadding;
+}
+
+bool crosses(Point from, Point to, const Box& box)
+{
+    double enters = 0, leaves = 1;
+    const auto clip = [&](double start, double length, double low, double high) {
+        if (length == 0) {
+            leaves = start < low || start > high ? -1 : leaves;
+            return;
+        }
+        const auto [near, far] = std::minmax({(low - start) / length, (high - start) / length});
+        enters = std::max(enters, near);
+        leaves = std::min(leaves, far);
+    };
+    clip(from.x, to.x - from.x, box.left, box.right);
+    clip(from.y, to.y - from.y, box.top, box.bottom);
+    return enters <= leaves;
+}
+
+Spacing spaced(const Plot& plot, const Grid& grid, std::size_t first, std::size_t end, double slack)
+{
+    return Spacer(plot, grid, slack).place(first, end);
+}
+
+void untangle(const Plot& plot, const Grid& grid, Spacing& spacing)
+{
+    std::vector<Box> fixed;
+    for (std::size_t i = 0; i < spacing.beats.size(); ++i) {
+        const PlacedBeat& beat = spacing.beats[i];
+        if (plot.beats[spacing.first + i].as<Band>() != nullptr)
+            fixed.push_back({beat.x, 0, beat.x + beat.width, grid.timesY()});
+        else if (beat.label)
+            fixed.push_back(beat.label->box);
+    }
+    for (const PlacedArrow& arrow : spacing.arrows) {
+        if (arrow.hasTip && plot.arrows[arrow.arrow].isLost())
+            fixed.push_back(Box::around(arrow.tip, crossSize, crossSize));
+    }
+    for (PlacedArrow& own : spacing.arrows) {
+        const Arrow& arrow = plot.arrows[own.arrow];
+        if (!own.label || arrow.isLost())
+            continue;
+        // The fellow arrows of a broadcast may run through its name, which is theirs too.
+        const auto costOf = [&](const Box& box) {
+            const auto isHit = [&box](const Box& each) { return each.overlaps(box); };
+            int cost = box.left < grid.left || box.right > grid.right || std::ranges::any_of(fixed, isHit) ? 1'000 : 0;
+            for (const PlacedArrow& other : spacing.arrows) {
+                if (&other != &own && other.label && isHit(other.label->box))
+                    cost += 1'000;
+                else if (plot.arrows[other.arrow].broadcast != arrow.broadcast && crosses(other.tail, other.tip, box))
+                    ++cost;
+            }
+            return cost;
+        };
+        int least = costOf(own.label->box);
+        for (const Point place : placesOn(own, grid)) {
+            const Box box = boxOf(*own.label->words, place);
+            if (const int cost = least > 0 ? costOf(box) : least; cost < std::min(least, 1'000)) {
+                least = cost;
+                own.label->box = box;
+            }
+        }
+    }
+}
+
+} // namespace ui::sequence
