@@ -25,6 +25,8 @@
  *     asksMe}
  *     seeAs {viewpoint, arriving, wayBack, columns,    what a node knows, and one of its steps (viewpoint.js)
  *     and those of scene}, ownStep {viewpoint, which}
+ *     messages {width, height, em, told, showsFuture,  a sheet of Messages (sequence.js)
+ *     isPlaying, hidden, action, item}
  *     decision {packet}, link, save, handIn {student, answers}
  *     playOut                                          runs a challenge to the end of its move, and through its ending
  *     beginQuiz                                        what to say when Ask me is turned on

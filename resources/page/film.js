@@ -50,13 +50,14 @@
  *     an entry of the user.
  * @property {Track} steps at the end of each: its sentence, its reasons, its node, and the parts for its focus
  * @property {number[][]} requests the description of an AppendEntries, and its Strip while it is in flight
+ * @property {Sheet[]} [sheets] of Messages, one after the other. Only a film without an engine has them.
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
  * @typedef {{text: string, why: string, right: number, review?: string,
  *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][],
- *            majorities?: string[][], sheet?: string[][], view?: string}} Caption
+ *            majorities?: string[][], sheet?: string[][], view?: string, stage?: string, messages?: Sheet}} Caption
  *     The way to it has the members of each WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
@@ -77,7 +78,7 @@
  * @typedef {{chapters: Lesson[][], path: Stop[], opening?: Lesson,
  *            headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
- * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
+ * @typedef {{node?: string, to?: string, index?: number, packet?: number, about?: number}} Subject
  * @typedef {{node: string, label: string}} Mark
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],

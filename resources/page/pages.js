@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
-/* global COMMANDS, ChallengePanel, Engine, ExercisePanel, Notebook, Opening, Player, addressOf,
-   askAboutLogs, askForStudent, byId, closeDialog, connectVotes, copyLink, drawContents, drawLegend, dropClicksOfTaps,
-   engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels, legendOfRoles, legendOfVotes,
-   lessonOfHarm, lessonOfLogs, notify, page, picture, playFreely, progress, scrubber, setLabel, speedBox, switchTheme,
-   unpack */
+/* global COMMANDS, ChallengePanel, Engine, ExercisePanel, Notebook, Opening, Player, STAGE_KEYS, addressOf,
+   askAboutLogs, askForStudent, byId, closeDialog, connectDiagram, connectTabs, connectVotes, copyLink, drawContents,
+   drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels,
+   legendOfRoles, legendOfVotes, lessonOfHarm, lessonOfLogs, notify, page, picture, playFreely, progress, scrubber,
+   setLabel, speedBox, switchTheme, unpack */
 /* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
@@ -100,8 +100,7 @@ function present(shown) {
   byId("player").hidden = false;
   byId("player").classList.toggle("lesson", Boolean(player && shown.lesson));
   byId("player").classList.toggle("told", Boolean(player && shown.lesson && !shown.exercise));
-  byId("player").classList.toggle("basics", shown.isSelfPaced ||
-    (shown.captions.length > 0 && shown.captions.every(({show}) => show)));
+  byId("player").classList.toggle("basics", shown.isIntroduction());
   byId("player").classList.toggle("many", shown.film.nodes.length > shown.film.style.maxNodesWithLargeMessages);
   byId("player").classList.remove("asking");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
@@ -264,8 +263,12 @@ async function visit(link, attempt) {
   document.documentElement.classList.remove("loading");
   byId("unsupported").hidden = true;
   present(shown);
-  if (player) player.follow(link);
-  else if (engine && link.has("logs")) askAboutLogs(link.get("logs") || "");
+  if (player) {
+    player.follow(link);
+    player.stage.choose(link.get("stage") || "");
+  } else if (engine && link.has("logs")) {
+    askAboutLogs(link.get("logs") || "");
+  }
   pointBelow();
 }
 
@@ -370,6 +373,8 @@ const KEYS = {
   t: shown => shown.viewpoint.peek(true),
   ...Object.fromEntries([..."123456789"].map((key, i) => [key, (/** @type {Player} */ shown) =>
     shown.selectElement(document.querySelectorAll(".node")[i] || null)])),
+  ...Object.fromEntries(Object.entries(STAGE_KEYS).map(([key, name]) => [key, (/** @type {Player} */ shown) =>
+    shown.stage.choose(name)])),
   q: shown => engine && shown.quiz.toggle(),
   ...Object.fromEntries(Object.entries({a: "append", l: "killLeader", p: "partition", h: "heal", z: "undo", w: "why"})
     .map(([key, id]) => [key, (/** @type {Player} */ shown) =>
@@ -423,11 +428,13 @@ function connectControls() {
   byId("theme").onclick = switchTheme;
   byId("opening-play").onclick = () => opening && opening.togglePlay();
   byId("stage").onclick = () => opening && engine && playFreely();
-  byId("stage").onpointerdown = event => player && followPointer(player, event);
+  byId("stage").onpointerdown = event => player && player.stage.front === "cluster" && followPointer(player, event);
   byId("stage").oncontextmenu = event => event.preventDefault();
   byId("logs").onclick = ({target}) => player && target instanceof Element &&
     player.selectElement(target.closest(".entry"));
   connectVotes(() => player);
+  connectDiagram(() => player);
+  connectTabs(Object.values(STAGE_KEYS), "-view", name => player && player.stage.choose(name));
   const files = /** @type {HTMLInputElement} */ (byId("file"));
   files.onchange = () => openFile(files.files ? files.files[0] : undefined).then(() => files.value = "");
   addEventListener("dragover", event => engine && event.preventDefault());
@@ -439,7 +446,8 @@ function connectControls() {
   document.addEventListener("paste", ({clipboardData}) => {
     const text = clipboardData ? clipboardData.getData("text") : "";
     const [, kind, value] = /#(run|file)=([\w-]*)/.exec(text) || [];
-    if (kind === "run") return go(new URLSearchParams({run: value}));
+    const [, stage] = /&stage=(\w+)/.exec(text) || [];
+    if (kind === "run") return go(new URLSearchParams({run: value, ...stage ? {stage} : {}}));
     const isFile = kind || /^\s*{\s*"(submission|scenario)"/.test(text);
     const problem = isFile && openText(kind ? fileOfLink(new URLSearchParams({file: value})) : text);
     if (problem) notify(problem, 15000);
@@ -455,6 +463,7 @@ function connectControls() {
   new ResizeObserver(() => {
     measureStage();
     if (picture.view) picture.draw(picture.view, true);
+    if (player && player.stage.front === "messages" && !document.body.hasAttribute("aria-busy")) player.draw(true);
   }).observe(byId("stage"));
   byId("below").onclick = () => byId("caption").scrollIntoView({block: "end"});
   addEventListener("scroll", pointBelow, true);

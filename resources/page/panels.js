@@ -90,7 +90,6 @@ function drawPanels(view, hasNews, front) {
   byId("log-panel").style.setProperty("--rows", String(film.nodes.filter(({log}) => log[0][0] <= frame).length));
   byId("log-panel").classList.toggle("noted", shows("everything"));
   byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything") || Boolean(view.isSelfPaced);
-  byId("player").classList.toggle("plain", !front);
   drawSummary(view);
   drawLogs(view);
   if (!hasNews) return;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, Viewpoint, VotesPanel, asksMe, button, byId, countWhile,
-   decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet, engine, extend, filled, go, hideMenu,
-   html, isPhone, labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt, seconds,
-   sequelOf, showMenu, visit, withoutAnswers */
+/* global COMMANDS, ChallengePanel, Diagram, Narration, Picture, Quiz, Stage, Viewpoint, VotesPanel, asksMe, button,
+   byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet, engine, extend, filled,
+   go, hideMenu, html, isPhone, labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt,
+   seconds, sequelOf, showMenu, visit, withoutAnswers */
 /* exported Player */
 "use strict";
 
@@ -65,6 +65,8 @@ class Player {
     this.quiz = new Quiz(this);
     this.viewpoint = new Viewpoint(this);
     this.votes = new VotesPanel(this);
+    this.stage = new Stage(this);
+    this.diagram = new Diagram(this);
     /** @type {Set<string>} */
     this.verbs = new Set(engine ? this.ask("forms").forms.map((/** @type {Form} */ form) => form.verb) : []);
   }
@@ -80,6 +82,10 @@ class Player {
 
   isChangeable() {
     return Boolean(engine);
+  }
+
+  isIntroduction() {
+    return this.isSelfPaced || (this.story.captions.length > 0 && this.story.captions.every(({show}) => show));
   }
 
   challenge() {
@@ -375,7 +381,7 @@ class Player {
     const link = lesson ? linkToVariant(lesson, this.story, {}) : new URLSearchParams();
     if (variant && variant !== variants[0].id) link.set("variant", variant);
     if (lesson && progress.isOnPath) link.set("path", "1");
-    return this.exercise ? this.exercise.notebook.link(this.exercise.lesson, link) : link;
+    return this.stage.addTo(this.exercise ? this.exercise.notebook.link(this.exercise.lesson, link) : link);
   }
 
   returnToLesson() {
@@ -444,7 +450,8 @@ class Player {
     link.delete("student");
     link.delete("attempt");
     if (this.exercise) return link;
-    if (this.isLive) return new URLSearchParams(String(this.ask("link").link || link).replace("#", ""));
+    if (this.isLive)
+      return this.stage.addTo(new URLSearchParams(String(this.ask("link").link || link).replace("#", "")));
     const {times, events} = this.film;
     const caption = this.captions[this.step];
     if (caption && caption.time === this.time && this.frameOf(caption.event) === this.frame)
@@ -605,6 +612,8 @@ class Player {
     const ahead = this.exercise ? undefined : (!caption || time > caption.time) && captions[step + 1] || caption;
     const show = ahead && ahead.show;
     const seesOtherwise = this.viewpoint.follow(ahead);
+    if (this.stage.follow(ahead)) isForced = true;
+    const isCluster = this.stage.front === "cluster";
     if (this.viewpoint.node() !== this.viewpoint.drawn.node) drawn.step = -2;
     const told = this.told === this.stepAt(frame) ? this.told : undefined;
     const actor = told && film.nodes[told[3]];
@@ -643,6 +652,8 @@ class Player {
         view.fates = this.ask("fates");
       this.votes.follow(view);
       drawPanels(view, hasNews, this.votes.front);
+      // Any other view than the cluster takes the width of the side column too, unless Why needs it.
+      byId("player").classList.toggle("plain", !this.votes.front || (!isCluster && this.question < 0));
       drawSheet(isAtCaption && caption.sheet || []);
       this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything") ||
@@ -659,7 +670,8 @@ class Player {
           each => this.switchQuestion(each), command => this.give(command));
     }
     this.votes.draw(view, hasChanged);
-    picture.draw(view, hasChanged);
+    if (this.stage.front === "messages") this.diagram.draw(view, hasChanged);
+    if (isCluster || isForced) picture.draw(view, hasChanged); // The keys 1 to 9 need its nodes.
     const now = performance.now();
     const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.
     if (showsTime) this.drawControls();

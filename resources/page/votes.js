@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The tabs Logs and Votes, the grid of all elections, and the race of the timers. The engine lays them out.
-/* global button, byId, engine, filled, html, labels, rowAt, speedBox, svg, termClass, update */
+/* global button, byId, connectTabs, engine, filled, html, labels, rowAt, speedBox, svg, termClass, update */
 /* exported VotesPanel, connectVotes */
 "use strict";
 
@@ -90,12 +90,13 @@ class VotesPanel {
    * @param {View} view
    */
   follow({film, frame, shows}) {
-    const {captions, step, story} = this.player;
+    const {captions, step, story, stage} = this.player;
     const wanted = captions.length === 0 ? this.wanted : captions[step] && captions[step].view || story.view || "auto";
     if (wanted !== this.wanted) [this.wanted, this.chosen] = [wanted, ""];
     const isElection = rowAt(film.electionFocus, frame)[Number(speedBox.value) > FASTEST_READABLE ? 1 : 0];
     const former = this.front;
-    if (!shows("logs")) this.front = wanted === "logs" ? "" : "votes";
+    if (stage.panel()) this.front = stage.panel();
+    else if (!shows("logs")) this.front = wanted === "logs" ? "" : "votes";
     else this.front = this.chosen || (wanted !== "auto" ? wanted : isElection ? "votes" : "logs");
     byId("logs-tab").hidden = !shows("logs");
     if (this.front === former) return;
@@ -248,20 +249,7 @@ function connectVotes(current) {
     const player = current();
     if (player) action(player.votes);
   };
-  TABS.forEach((tab, i) => {
-    byId(`${tab}-tab`).onclick = event => {
-      if (event.detail > 0) byId(`${tab}-tab`).blur(); // After a click, Space plays.
-      withVotes(votes => votes.choose(tab));
-    };
-    byId(`${tab}-tab`).onkeydown = event => {
-      const target = {ArrowLeft: TABS[1 - i], ArrowRight: TABS[1 - i], Home: TABS[0], End: TABS[1]}[event.key];
-      if (!target || event.altKey || byId(`${target}-tab`).hidden) return;
-      event.preventDefault();
-      event.stopPropagation();
-      withVotes(votes => votes.choose(target));
-      byId(`${target}-tab`).focus();
-    };
-  });
+  connectTabs(TABS, "-tab", tab => withVotes(votes => votes.choose(tab)));
   byId("vote-grid").onkeydown = event => withVotes(votes => votes.pressKey(event));
   byId("vote-grid").onclick = ({target}) => {
     const cell = target instanceof Element && target.closest("td");

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Half of the time of each library would go into the headers and templates that all of them use. So the engine is
-# compiled as three units here, and names in anonymous namespaces must be unique within each of them.
+# compiled as four units here, and names in anonymous namespaces must be unique within each of them.
 static_library(webassembly_engine LINK raftcore_consensus raftcore_platform)
 set_target_properties(webassembly_engine PROPERTIES UNITY_BUILD_MODE GROUP)
 function(engine_unit unit)
@@ -15,6 +15,7 @@ function(engine_unit unit)
 endfunction()
 engine_unit(runs text files wire network trace observe node cluster cluster_cold)
 engine_unit(analysis check index narration position why)
+engine_unit(sequence sequence)
 engine_unit(teaching scenario harm course page)
 
 raftarium_program(engine.wasm SOURCES exports.cpp LINK webassembly_engine)

@@ -12,6 +12,7 @@
 #include "raftcore/analysis/narration/viewpoint.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/outagewords.h"
+#include "raftcore/teaching/page/messagesheets.h"
 #include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/teaching/page/votetracks.h"
 #include "raftcore/trace/jsonlines.h"
@@ -138,6 +139,7 @@ public:
               })
         , m_hasScenes(scenes == Scenes::Recorded)
         , m_stops(std::move(stops))
+        , m_from(from)
         , m_now(from)
     {
         textOf({}); // so that 0 means no text
@@ -395,6 +397,9 @@ private:
                               {"hasLogs", knows(Known::Logs)},
                               {"end", end}});
         std::ranges::move(m_votes.take(), std::back_inserter(parts));
+        if (m_hasScenes)
+            parts.emplace_back("sheets",
+                               recordedSheets(m_run, runIndex(), {m_run.firstAtOrAfter(m_from), m_state.n}));
         return Value::object(parts);
     }
 
@@ -654,6 +659,7 @@ private:
     bool m_hasScenes;
     Stops m_stops;
     ui::scene::NewsReader m_news;
+    Time m_from;
     Time m_now;
     Duration m_shortestAge{};
     std::map<NodeId, NodeTracks> m_nodes;

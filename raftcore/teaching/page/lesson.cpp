@@ -8,6 +8,7 @@
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/variantopening.h"
 #include "raftcore/teaching/page/breaking.h"
+#include "raftcore/teaching/page/messagesheets.h"
 #include "raftcore/teaching/page/sceneparts.h"
 #include "raftcore/trace/history.h"
 
@@ -200,6 +201,11 @@ private:
              {"seeAs", moment.seeAs.view()},
              {"still", moment.seeAs.isEmpty() ? Value() : stillAt(moment)},
              {"view", moment.view},
+             {"stage", moment.stage},
+             {"messages",
+              moment.stage == "messages"
+                  ? recordedSheetAt(*m_staged.lab->trace(), m_index, moment.n, moment.at)
+                  : Value()},
              {"show", moment.show ? Value(*moment.show) : Value()},
              {"question", question != nullptr ? questionOf(*question, moment.names) : Value()}});
     }

@@ -24,6 +24,7 @@
 #include "raftcore/teaching/page/labels.h"
 #include "raftcore/teaching/page/lesson.h"
 #include "raftcore/teaching/page/menus.h"
+#include "raftcore/teaching/page/messagesheets.h"
 #include "raftcore/teaching/page/positions.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "raftcore/teaching/page/sceneparts.h"
@@ -148,6 +149,8 @@ public:
             return scene(request);
         if (ask == "seeAs")
             return still(request);
+        if (ask == "messages")
+            return messages(request);
         if (ask == "ownStep")
             return ownStep(request);
         if (ask == "give")
@@ -220,6 +223,7 @@ private:
         m_news = {};
         m_knownVotes = {};
         m_toldStep = {};
+        m_sheets = {};
         m_quiz.beginRun();
     }
 
@@ -448,6 +452,31 @@ private:
         return stillOf(events(), known, viewing, m_knownVotes, std::max(columns, voteColumnsAtOnce));
     }
 
+    Value messages(const Request& request)
+    {
+        constexpr std::uint64_t largestSheet = 10'000; // in pixels, which no screen reaches
+        const auto size = [&](std::string_view name, std::uint64_t least, std::uint64_t most) {
+            return static_cast<double>(std::clamp(request.number(name), least, most));
+        };
+        MessageSheets::Wish wish{
+            request.text("action"), static_cast<std::size_t>(request.number("item")), {}};
+        for (const std::string& name : request.list("hidden"))
+            wish.hiddenNodes.emplace_back(name.substr(0, 15));
+        const std::uint64_t playhead = std::min(request.number("event"), events().size());
+        return m_sheets.sheetFor({.trace = events(),
+                                  .run = m_camera->indexOfRun(),
+                                  .width = size("width", 200, largestSheet),
+                                  .height = size("height", 100, largestSheet),
+                                  .em = size("em", 8, 40),
+                                  .playhead = playhead,
+                                  .now = request.time(),
+                                  .horizon = request.number("showsFuture") != 0 ? events().size() : playhead,
+                                  .told = std::min(request.number("told"), playhead),
+                                  .selected = request.subject(),
+                                  .isPlaying = request.number("isPlaying") != 0},
+                                 wish);
+    }
+
     // The node's step that "which" names: its last event, and its words. It is null if there is none.
     Value ownStep(const Request& request)
     {
@@ -659,6 +688,7 @@ private:
     ui::scene::NewsReader m_news;
     ui::scene::VoteTable m_knownVotes;                             // for See as
     std::pair<std::pair<NodeId, std::uint64_t>, Value> m_toldStep; // The page asks for it in every frame.
+    MessageSheets m_sheets;
     ui::quiz::Quiz m_quiz;
     SlicedSearch m_search;
     std::optional<bool> m_failsByWaiting; // after the last move of the budget

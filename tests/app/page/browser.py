@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Exports pages with the program that the first argument names, and opens them in Chromium."""
 import itertools
+import json
 import os
 import shutil
 import subprocess
@@ -39,7 +40,7 @@ history.replaceState(null, "", "#elsewhere");
 addEventListener("hashchange", finish, {once: true});
 location.hash = link"""
 # The page replaces these whenever it draws, so a test must not hold one from one command to the next.
-REDRAWN = "#stage > svg *, #standings *, #node-notes *, #client *, #logs *, #vote-grid *, #race *"
+REDRAWN = "#stage > svg *, #standings *, #node-notes *, #client *, #logs *, #vote-grid *, #race *, #diagram *"
 # The page learns of a new size or scroll position only in the browser's next frame, and then draws the picture again.
 SETTLE = """const done = arguments[0];
 const look = () => [scrollY, stage.offsetWidth, stage.offsetHeight, cluster.innerHTML].join();
@@ -173,6 +174,20 @@ class CourseTest(BrowserTest):
         self.wait(condition)
         if self.find("#play").get_property("title") == "Pause":
             self.find("#play").click()
+
+    def script(self, source, *arguments):
+        return self.browser.execute_script(source, *arguments)
+
+    def programs(self):
+        """With the engine, and without."""
+        (self.folder / "bare/bin").mkdir(parents=True, exist_ok=True)
+        return CLI, shutil.copy(CLI, self.folder / "bare/bin")
+
+    def lesson(self, steps, program=CLI, **members):
+        scenario = {"scenario": 1, "title": "Test", "cluster": {"nodes": 3, "seed": 1, "rules": "basic"},
+                    "steps": steps, **members}
+        (self.folder / "lesson.json").write_text(json.dumps(scenario), encoding="utf-8")
+        return self.cli("scenario", "export", "lesson.json", program=program)
 
     def download(self, name):
         path = self.folder / "downloads" / name

@@ -13,9 +13,6 @@ while (!player.isAtLastStep() || player.hidesAnswer()) {
 
 
 class Places(CourseTest):
-    def script(self, source, *arguments):
-        return self.browser.execute_script(source, *arguments)
-
     def swipe(self, start, end):
         for kind, share in [("touchStart", 0), *(("touchMove", i / 8) for i in range(1, 9)), ("touchEnd", None)]:
             places = [] if share is None else [start + (end - start) * share]

@@ -3,10 +3,9 @@
 import json
 import random
 import re
-import shutil
 import unittest
 
-from browser import CLI, CourseTest
+from browser import CourseTest
 from selenium.webdriver.common.keys import Keys
 
 FREE = "nodes=5&rules=basic&seed=1"
@@ -20,9 +19,6 @@ NAMES = ["S1", "S2", "S3", "S4", "S5"]
 
 
 class Votes(CourseTest):
-    def script(self, text):
-        return self.browser.execute_script(text)
-
     def front(self):
         return self.each("#log-panel:not([hidden]) [role=tab][aria-selected=true]")
 
@@ -32,17 +28,6 @@ class Votes(CourseTest):
         self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"))
         self.find("#votes-tab").click()
         return [json.loads(line) for line in lines[1:-1]]
-
-    def programs(self):
-        """With the engine, and without."""
-        (self.folder / "bare/bin").mkdir(parents=True, exist_ok=True)
-        return CLI, shutil.copy(CLI, self.folder / "bare/bin")
-
-    def lesson(self, steps, program=CLI, **members):
-        scenario = {"scenario": 1, "title": "Votes", "cluster": {"nodes": 3, "seed": 1, "rules": "basic"},
-                    "steps": steps, **members}
-        (self.folder / "lesson.json").write_text(json.dumps(scenario), encoding="utf-8")
-        return self.cli("scenario", "export", "lesson.json", program=program)
 
     def elect(self):
         self.open(self.course, FREE)
