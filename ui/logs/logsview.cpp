@@ -140,7 +140,7 @@ void LogsView::measure()
 
 double LogsView::scaleFor(QSizeF room, const Theme& theme) const
 {
-    return m_isMagnified ? std::max(theme.scale(), logs::scaleToFill(room, m_session.shownState().nodes.size(), hasFooter())) : theme.scale();
+    return m_isMagnified ? logs::scaleToFill(room, m_session.shownState().nodes.size(), hasFooter(), theme) : theme.scale();
 }
 
 void LogsView::setMagnified(bool isMagnified)

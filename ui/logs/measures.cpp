@@ -172,16 +172,17 @@ double heightFor(std::size_t rows, const Theme& theme, bool hasFooter)
     return measures.headerHeight + static_cast<double>(rows) * measures.rowHeight + measures.footer();
 }
 
-double scaleToFill(QSizeF room, std::size_t rows, bool hasFooter)
+double scaleToFill(QSizeF room, std::size_t rows, bool hasFooter, const Theme& theme)
 {
-    // At scale 1.
-    constexpr double row = 42;    // A cell still has its term above its command.
-    constexpr double header = 22; // the indexes
-    constexpr double footer = 80; // the notes, and the two lines of the strip
-    constexpr double width = 640; // six entries with their commands
-    constexpr double largest = 3;
+    // At scale 1. The cells are wide, so a low row still has its command beside its term.
+    constexpr double row = 27;
+    constexpr double header = 22;       // the indexes
+    constexpr double footer = 60;       // one note, and the two lines of the strip
+    constexpr double width = 640;       // five entries with their commands
+    constexpr double mostMagnified = 2; // Larger type would dwarf the sentence below it.
     const double height = header + static_cast<double>(rows) * row + (hasFooter ? footer + row : 0);
-    return std::min({room.height() / height, room.width() / width, largest});
+    const double scale = std::min(room.height() / height, room.width() / width);
+    return std::clamp(scale, theme.scale(), mostMagnified * theme.scale());
 }
 
 QString shortened(const QString& command)

@@ -64,7 +64,7 @@ Measures measuresOf(const Theme& theme); // with square cells of the usual size
 // In which the rows, the notes and the strip are well readable.
 double heightFor(std::size_t rows, const Theme& theme, bool hasFooter);
 // The scale of the theme at which the grid fills a large room. It does not depend on the entries.
-double scaleToFill(QSizeF room, std::size_t rows, bool hasFooter);
+double scaleToFill(QSizeF room, std::size_t rows, bool hasFooter, const Theme& theme);
 
 QString shortened(const QString& command); // "set x 3" is "x←3" in the paper
 QString termWord();                        // It stands before a term's number.

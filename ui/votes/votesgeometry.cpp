@@ -25,6 +25,7 @@ constexpr double barShare = 0.66; // of a row's height
 constexpr double narrowestPitch = 96, widestPitch = 128;
 constexpr double besideName = 76;         // in a cell, as in "denied S5"
 constexpr std::size_t rowsBeforeRace = 5; // The race gives way until this many rows have room.
+constexpr double mostMagnified = 2;       // Larger type would dwarf the sentence below it.
 
 double heightBesideRows(const Theme& theme)
 {
@@ -64,6 +65,24 @@ void fitHeights(Geometry& geometry, const Theme& theme)
         geometry.race = {0, geometry.scrollBar.bottom(), geometry.size.width(), raceHeight};
 }
 
+// Each bar then lies in the row of its node. It returns false if the room is too small for that.
+bool fitRaceBeside(Geometry& geometry, const Theme& theme)
+{
+    constexpr double narrowest = 700, raceWidth = 320, tallest = 56;
+    const double nodes = static_cast<double>(std::max<std::size_t>(geometry.nodes, 1));
+    const double row = std::floor((geometry.size.height() - heightBesideRows(theme)) / nodes);
+    if (row < theme.scaled(lowestRow) || geometry.size.width() < theme.scaled(narrowest))
+        return false;
+    geometry.headerHeight = geometry.raceTitleHeight = theme.scaled(tallHeader);
+    geometry.outcomeHeight = theme.scaled(outcomeRow);
+    geometry.rowHeight = geometry.barPitch = std::min(row, std::floor(theme.scaled(tallest)));
+    geometry.rows = geometry.nodes;
+    const double bottom = geometry.headerHeight + nodes * geometry.rowHeight + geometry.outcomeHeight;
+    geometry.scrollBar = {0, bottom, geometry.size.width(), theme.size(SizeRole::ScrollBar)};
+    geometry.race = {geometry.size.width() - theme.scaled(raceWidth), 0, theme.scaled(raceWidth), bottom};
+    return true;
+}
+
 } // namespace
 
 double roomyHeight(std::size_t nodes, const Theme& theme)
@@ -74,27 +93,28 @@ double roomyHeight(std::size_t nodes, const Theme& theme)
 
 Theme themeToFill(QSizeF size, std::size_t nodes, const Theme& theme)
 {
-    constexpr double width = 540; // five terms, at scale 1
-    constexpr double largest = 3;
-    constexpr double rounding = 4; // Sizes are whole pixels, and must not cost the bars their rows.
-    const double height = roomyHeight(nodes, theme) / theme.scale() + rounding;
-    const double scale = std::min({size.height() / height, size.width() / width, largest});
+    constexpr double width = 780; // four terms and the race, at scale 1
+    const double height = heightBesideRows(theme) / theme.scale() + static_cast<double>(nodes) * roomyRow;
+    const double scale =
+        std::min({size.height() / height, size.width() / width, mostMagnified * theme.scale()});
     return scale > theme.scale() ? Theme(theme.kind(), scale, theme.reducedMotion()) : theme;
 }
 
-Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme)
+Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme, RacePlace place)
 {
     Geometry geometry;
     geometry.size = size;
     geometry.nodes = state.nodes.size();
-    fitHeights(geometry, theme);
+    const bool isBeside = place == RacePlace::Beside && fitRaceBeside(geometry, theme);
+    if (!isBeside)
+        fitHeights(geometry, theme);
 
     const QFontMetricsF names(theme.font(FontRole::BodyStrong));
     double name = 0;
     for (const raft::trace::NodeState& node : state.nodes)
         name = std::max(name, names.horizontalAdvance(text::of(node.id)));
     geometry.labelWidth = std::ceil(std::max(theme.scaled(52), name + theme.scaled(22)));
-    const double width = size.width() - geometry.labelWidth
+    const double width = (isBeside ? geometry.race.left() : size.width()) - geometry.labelWidth
         - (geometry.rows < geometry.nodes ? theme.size(SizeRole::ScrollBar) : theme.scaled(panelMargin / 2));
     const double narrowest = std::max(theme.scaled(narrowestPitch), name + theme.scaled(besideName));
     const double columns = std::max(1.0, std::floor(width / narrowest));

@@ -30,8 +30,12 @@ struct Geometry {
     [[nodiscard]] QRectF bar(std::size_t node) const; // with its words
 };
 
-Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme);
+enum class RacePlace : std::uint8_t { Below, Beside }; // It stays below if there is no room beside the grid.
+
+Geometry geometryFor(const raft::trace::ClusterState& state, QSizeF size, const Theme& theme,
+                     RacePlace place = RacePlace::Below);
 double roomyHeight(std::size_t nodes, const Theme& theme); // at which every node has a row and a lying bar
-Theme themeToFill(QSizeF size, std::size_t nodes, const Theme& theme); // never a smaller one
+// The theme at which the grid, with the race beside it, fills a large room. It is never a smaller one.
+Theme themeToFill(QSizeF size, std::size_t nodes, const Theme& theme);
 
 } // namespace ui::votes

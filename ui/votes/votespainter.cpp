@@ -164,7 +164,10 @@ Pen penFor(const scene::TimerBar& bar, Qt::Alignment align, const Theme& theme)
 void drawLyingBar(QPainter& painter, QRectF room, const scene::TimerBar& bar, const scene::TimerRace& race,
                   const Geometry& geometry, const Theme& theme)
 {
+    painter.save();
+    painter.translate(geometry.race.left(), 0);
     drawName(painter, room.top(), room.height(), bar.node, !bar.timer, geometry, theme);
+    painter.restore();
     room.setLeft(room.left() + theme.scaled(4));
     if (!bar.timer) {
         write(painter, room, bar.words, penFor(bar, Qt::AlignLeft, theme), theme);
@@ -240,7 +243,9 @@ void drawRace(QPainter& painter, const scene::TimerRace& race, const Geometry& g
         return;
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF room = geometry.race.adjusted(theme.scaled(leftMargin), 0, -theme.scaled(8), 0);
-    painter.fillRect(QRectF(room.left(), std::round(room.top()), room.width(), 1),
+    const bool isBeside = geometry.race.left() > 0;
+    painter.fillRect(isBeside ? QRectF(std::round(geometry.race.left()), room.top(), 1, room.height())
+                              : QRectF(room.left(), std::round(room.top()), room.width(), 1),
                      theme.color(ColorRole::Border));
     const QRectF title(room.topLeft(), QSizeF(room.width(), geometry.raceTitleHeight));
     QString words = race.title;

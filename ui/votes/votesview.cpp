@@ -115,7 +115,8 @@ void VotesView::layOut()
     m_theme = m_isMagnified
         ? votes::themeToFill(size(), m_session.shownState().nodes.size(), m_themes.theme())
         : m_themes.theme();
-    m_geometry = votes::geometryFor(m_session.shownState(), size(), m_theme);
+    m_geometry = votes::geometryFor(m_session.shownState(), size(), m_theme,
+                                    m_isMagnified ? votes::RacePlace::Beside : votes::RacePlace::Below);
     const auto fit = [](QScrollBar& bar, std::size_t all, std::size_t inView, const QRectF& room) {
         bar.setRange(0, static_cast<int>(all - std::min(all, inView)));
         bar.setPageStep(static_cast<int>(inView));
