@@ -41,10 +41,10 @@ constexpr MenuLayout menuLayouts[] = {
      "view.goToIndex * | view.preferences"},
 
     {"view", nullptr,
-     "view.why view.askMe view.markFates | view/stage view/workspace view/docks view.resetLayout | "
+     "view.why view.askMe view.markFates | view/stage view/workspace view/docks | "
      "view/zoom view/arrangement "
      "view/messages | *"},
-    {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
+    {"view/docks", nullptr, "* | view.nextPanel view.previousPanel | view.resetLayout"},
 
     {"run", nullptr,
      "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "

@@ -30,7 +30,7 @@ constexpr int thinTimeline = 64;
 constexpr int namedTimeline = 110;    // Its rows have their names.
 constexpr int branchedTimeline = 146; // It also has room for two branches.
 constexpr int diagramHeight = 245;    // the tabs, and five lanes with their marks or three charts
-constexpr int besideDiagram = 356;    // the picture with its sentence, and the timeline
+constexpr int besideDiagram = 388;    // the picture with its tabs and its sentence, and the timeline
 
 Qt::DockWidgetArea areaOf(PanelSpec::Place place)
 {
@@ -75,12 +75,15 @@ int DefaultLayout::roomBesideHalfPicture() const
     return columnHeight() - m_window.height() / 2 - separator - 2;
 }
 
+bool DefaultLayout::keepsHalfForPicture() const
+{
+    return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720);
+}
+
 int DefaultLayout::roomForLesson() const
 {
     const int above = m_context.stage.middle().y();
-    return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720)
-        ? roomBesideHalfPicture() + m_window.contentsMargins().bottom() - above
-        : 0;
+    return keepsHalfForPicture() ? roomBesideHalfPicture() + m_window.contentsMargins().bottom() - above : 0;
 }
 
 int DefaultLayout::roomForTimeline() const
@@ -95,6 +98,12 @@ int DefaultLayout::roomForTimeline() const
 bool DefaultLayout::hasRoomForTimeline(bool mayBeThin) const
 {
     return roomForTimeline() >= scaled(mayBeThin ? thinTimeline : branchedTimeline);
+}
+
+bool DefaultLayout::hasRoomForTabs(bool hasTimeline) const
+{
+    const int missing = m_context.stage.isHidden() ? m_context.stage.sizeHint().height() : 0;
+    return !keepsHalfForPicture() || roomForTimeline() - missing >= (hasTimeline ? scaled(thinTimeline) : 0);
 }
 
 // Without a diagram above it, it depends on the window alone.
@@ -300,7 +309,7 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool isDiagram = dock != m_context.panels.dock("time");
         docks << dock;
         heights << (isDiagram
-                        ? std::max(column * 35 / 100,
+                        ? std::max((column - m_context.stage.middle().y()) * 35 / 100,
                                    std::min(scaled(diagramHeight), column - scaled(besideDiagram)))
                         : std::max(
                               1, std::min(timelineHeight(shape.workspace), dock->widget()->maximumHeight())));

@@ -26,6 +26,8 @@ public:
     // The picture keeps half of the window's height. The words under it come next, and then the timeline.
     [[nodiscard]] int roomForLesson() const; // 0 in a window that is too small for that rule
     [[nodiscard]] bool hasRoomForTimeline(bool mayBeThin) const;
+    [[nodiscard]] bool hasRoomForTabs(
+        bool hasTimeline) const; // of the stage; true in a window that is too small
 
 private:
     using Place = PanelSpec::Place;
@@ -44,6 +46,7 @@ private:
     [[nodiscard]] QList<QDockWidget*> openAt(Place place, const Shape& shape) const;
     [[nodiscard]] bool hasShape(const Shape& shape) const;
     [[nodiscard]] int scaled(double length) const;
+    [[nodiscard]] bool keepsHalfForPicture() const;
     [[nodiscard]] int columnHeight() const;
     [[nodiscard]] int roomBesideHalfPicture() const;
     [[nodiscard]] int roomForTimeline() const;

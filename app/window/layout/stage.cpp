@@ -11,6 +11,7 @@
 #include "ui/votes/votesview.h"
 
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QFocusEvent>
 #include <QTabBar>
 
@@ -102,9 +103,9 @@ Stage::Stage(const ui::Session& session, ui::ActionRegistry& actions, QWidget* p
     m_tools->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
     row->addWidget(m_tabs, 0, Qt::AlignTop);
     row->addWidget(m_tools, 1);
-    row->addStretch();
 }
 
 void Stage::setUp(const Views& views, const Comparison& comparison)
@@ -154,6 +155,16 @@ void Stage::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange)
         retranslate();
     QWidget::changeEvent(event);
+}
+
+// Between two columns of panels, the buttons of Messages need a line of their own.
+void Stage::resizeEvent(QResizeEvent* event)
+{
+    constexpr int widthOfButtons = 28; // in heights of a line of text
+    const bool isNarrow = width() < m_tabs->sizeHint().width() + widthOfButtons * fontMetrics().height();
+    qobject_cast<QBoxLayout*>(layout())->setDirection(isNarrow ? QBoxLayout::TopToBottom
+                                                               : QBoxLayout::LeftToRight);
+    QWidget::resizeEvent(event);
 }
 
 QString Stage::nameOf(View view)

@@ -453,7 +453,11 @@ void Workspaces::updateBars()
     const bool isPresenting = m_mode == Mode::Presenting;
     m_window.menuWidget()->setHidden(isPresenting);
     m_toolbar.setHidden(isPresenting || m_lessonLeads || m_isToolbarWithheld);
-    m_context.stage.setHidden(m_toolbar.isHidden() || m_mode == Mode::Comparing);
+    const bool keepsTimeline =
+        !m_timeline.isHidden() && m_wanted.timeline != WantedLayout::Timeline::IfThereIsRoom;
+    const bool pictureNeedsRoom = m_context.stage.shown() == Stage::View::Cluster
+        && shownWorkspace() != Workspace::Analyze && !m_default.hasRoomForTabs(keepsTimeline);
+    m_context.stage.setHidden(m_toolbar.isHidden() || m_mode == Mode::Comparing || pictureNeedsRoom);
     m_window.statusBar()->setHidden(isPresenting || m_lessonLeads);
 }
 
@@ -485,6 +489,7 @@ void Workspaces::fit()
 {
     if (m_mode != Mode::Presenting && m_window.size() == m_sizeAfterPresenting)
         return arrange();
+    updateBars();
     const bool limitsLesson = m_mode != Mode::Presenting && shownWorkspace() != Workspace::Analyze;
     m_lesson.setMostHeight(limitsLesson ? m_default.roomForLesson() : 0);
     updateTimeline();

@@ -224,7 +224,11 @@ void LessonPlayer::showStage()
     const StoryTeller::Position position = m_teller.position();
     if (moment() == nullptr || position.place != StoryPanel::Place::Story)
         return;
-    const int ahead = position.caption + (position.hasLeftCaption ? 1 : 0);
+    // The nodes start at the instant of an opening caption, which does not yet lead away from it.
+    const auto caption = static_cast<std::size_t>(position.caption);
+    const bool isAtItsInstant = caption < m_teller.story().captions.size() && !m_context.session.isOnWay()
+        && m_context.session.playhead() == m_teller.story().captions[caption].at;
+    const int ahead = position.caption + (position.hasLeftCaption && !isAtItsInstant ? 1 : 0);
     const raft::scenario::ScenarioPlayer& player = *m_teller.player();
     const raft::scenario::Moment& told =
         player.moments()[static_cast<std::size_t>(std::clamp(ahead, 0, m_teller.story().words - 1))];

@@ -192,7 +192,8 @@ private Q_SLOTS:
         QVERIFY(shown != views.end());
         const QSize seen = (*shown)->size();
         const double share = workspace == u"analyze" ? 0.28 : 0.35; // There, it stands between the clients and the charts.
-        QVERIFY2(seen.width() >= size.width() * share && seen.height() >= size.height() * 0.35, qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
+        const double shareOfHeight = workspace == u"analyze" ? 0.33 : 0.35; // It also stands above the messages.
+        QVERIFY2(seen.width() >= size.width() * share && seen.height() >= size.height() * shareOfHeight, qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
     }
 
     void everyPanelFitsWithTypeOfTwiceTheSize()

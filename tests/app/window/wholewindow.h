@@ -120,7 +120,9 @@ inline QStringList labelsIn(app::MainWindow& window)
     ui::ClusterView& picture = pictureOf(window);
     picture.repaint();
     const ui::picture::Picture& shown = picture.shownPicture();
-    QStringList labels = labelcount::labelsOf(shown, ui::Theme(ui::ThemeKind::Light, shown.cardScale));
+    QStringList labels;
+    if (!picture.isHidden()) // Another view may be on the stage.
+        labels = labelcount::labelsOf(shown, ui::Theme(ui::ThemeKind::Light, shown.cardScale));
     if (auto* logs = window.findChild<ui::LogsView*>(); logs->isVisible())
         labels += labelcount::labelsOf(*logs, window.session().state());
     return labels;
@@ -137,7 +139,7 @@ inline QStringList problemsOf(app::MainWindow& window)
         || isOn("view.dock.spacetime") || (output != nullptr && output->isVisible());
     const int height = pictureOf(window).height();
     if (window.width() >= 1280 && window.height() >= 720 && !sharesHeight && !isOn("view.presenter")
-        && 2 * height < window.height())
+        && isOn("view.stage.cluster") && 2 * height < window.height())
         problems << QStringLiteral("the picture has %1 of %2 pixels").arg(height).arg(window.height());
     return problems;
 }

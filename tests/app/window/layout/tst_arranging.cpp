@@ -9,6 +9,7 @@
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
+#include "ui/logs/logsview.h"
 #include "ui/timeline/timelineview.h"
 
 #include <QRandomGenerator>
@@ -174,7 +175,8 @@ private Q_SLOTS:
             const int height = logs.height();
             QVERIFY(shown.startLab(three, 3s));
             QVERIFY(logs.height() < height);
-            QVERIFY(qAbs(logs.widget()->height() - logs.widget()->sizeHint().height()) <= 2);
+            QVERIFY(qAbs(logs.widget()->height() - logs.findChild<ui::LogsView*>()->sizeHint().height())
+                    <= 2);
             QVERIFY(shown.window.close());
         }
         ShownWindow again(usualSize);

@@ -9,6 +9,7 @@
 #include "tests/app/window/answers.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/wholewindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/export/picturedialog.h"
 #include "ui/spacetime/spacetimepanel.h"
@@ -100,8 +101,7 @@ class StageTest : public QObject {
     {
         teller().skipTo(caption);
         const bool isThere = QTest::qWaitFor(
-            [&] { return teller().position().caption == caption && !teller().position().hasLeftCaption; },
-            30'000);
+            [&] { return teller().position().caption == caption && !window().session().isOnWay(); }, 30'000);
         ShownWindow::settle();
         return isThere;
     }
@@ -171,7 +171,7 @@ private Q_SLOTS:
     {
         for (const auto& [workspace, name, panel] :
              {std::array<QString, 3>{"faults", "logs", "logs"}, {"analyze", "messages", "spacetime"}}) {
-            QVERIFY(m_shown->run("view.workspace." + workspace));
+            QVERIFY(m_shown->run("view.workspace." + workspace) && tabs().isVisible());
             const QString before = panels(true);
             QStringList others = panels().split(u' ');
             QVERIFY(others.removeOne(panel) && choose(name));
@@ -325,8 +325,9 @@ private Q_SLOTS:
         QVERIFY(choose("votes") && openLesson());
         QCOMPARE(inMiddle(), "cluster");
         QVERIFY(!tabs().isVisible());
-        window().session().seek(teller().story().captions.at(1).at - 500ms);
-        QTRY_COMPARE(inMiddle(), "messages"); // on the way to its caption
+        teller().playToNext();
+        QTRY_COMPARE(inMiddle(), "messages");
+        QCOMPARE(teller().position().caption, 0); // It is still on the way.
         QVERIFY(goTo(2));
         QCOMPARE(inMiddle(), "messages");
         QCOMPARE(view("messages").width(), window().width());
@@ -343,6 +344,8 @@ private Q_SLOTS:
     {
         QVERIFY(choose("logs") && m_shown->run("help.tour"));
         QCOMPARE(inMiddle(), "cluster");
+        QVERIFY(tabs().isVisible());
+        QCOMPARE(wholewindow::problemsOf(window()), QStringList());
     }
 
     void aLessonKeepsItsViewsInFilesAndDrafts()

@@ -42,7 +42,7 @@ class VotesWindowTest : public QObject {
 
     void clickTab(const QString& title)
     {
-        for (QTabBar* bar : m_shown->window.findChildren<QTabBar*>()) {
+        for (QTabBar* bar : m_shown->window.findChildren<QTabBar*>(Qt::FindDirectChildrenOnly)) {
             for (int tab = 0; tab < bar->count(); ++tab) {
                 if (bar->isVisible() && bar->tabText(tab) == title)
                     QTest::mouseClick(bar, Qt::LeftButton, {}, bar->tabRect(tab).center());

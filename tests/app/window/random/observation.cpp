@@ -65,7 +65,8 @@ QString unexcusedViolation(const raft::trace::ClusterState& state)
 QString layoutOf(app::MainWindow& window)
 {
     QStringList parts;
-    for (const QString& id : window.actions().ids().filter(u"view.workspace."_s)) {
+    for (const QString& id :
+         window.actions().ids().filter(QRegularExpression(u"^view.(workspace|stage)"_s))) {
         if (window.actions().spec(id)->checked())
             parts << id;
     }
@@ -81,6 +82,8 @@ QString layoutOf(app::MainWindow& window)
         else if (child->inherits("QToolBar") || child->inherits("QStatusBar") || child->inherits("QMenuBar"))
             parts << QLatin1String(child->metaObject()->className());
     }
+    if (parts.contains(u"view.workspace.learn")) // There, the run decides which of these two is in front.
+        parts.replaceInStrings(QRegularExpression(uR"(^((logs|votes)@\d+)\(behind\))"_s), u"\\1"_s);
     parts.sort();
     return parts.join(u' ');
 }

@@ -185,6 +185,11 @@ void Oracle::checkLayout()
         m_ownLayout.clear();
     if (!m_now.activities.isEmpty())
         return;
+    // Another view on the stage hides panels, and a restart puts the cluster back there.
+    if (!m_now.layout.contains(u"view.stage.cluster")) {
+        m_ownLayout.clear();
+        return;
+    }
     if (!m_ownLayout.isEmpty() && (!m_before.activities.isEmpty() || m_outcome.restarted))
         expectSame(m_ownLayout, m_now.layout, "The user's layout does not come back");
     m_ownLayout = m_now.layout;
