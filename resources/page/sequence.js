@@ -14,7 +14,7 @@
  */
 
 const SHEET_LASTS = 100; // milliseconds while the run plays, which leaves most frames free of a layout
-const SMALLEST_SCALE = 0.75; // of a recorded sheet. Smaller type cannot be read, so the sheet scrolls instead.
+const SMALLEST_SCALE = 0.75; // Smaller type cannot be read, so the sheet scrolls instead.
 
 /** @param {number[]} corners */
 function rectangleOf([left, top, right, bottom]) {
@@ -132,7 +132,7 @@ class Diagram {
       em: isPhone() ? 12 : width > 1400 ? 17 : 14, hidden: this.hiddenNodes, showsFuture: Number(this.showsFuture()),
       isPlaying: player.animation && !player.isTurning ? 1 : 0,
       told: told && told === player.stepAt(frame) ? film.events[told[0]] : 0});
-    this.show(sheet, drawDiagram(sheet, film.events[frame], true));
+    this.showScaled(sheet, drawDiagram(sheet, film.events[frame], true), width / sheet.width);
   }
 
   /** @param {string} [action] */
@@ -149,12 +149,24 @@ class Diagram {
       const end = sheets.length > 0 ? film.times[this.player.frameOf(sheets[sheets.length - 1].last)] : 0;
       return this.showNotice(filled(labels.sheetsEnd, seconds(end)), place > 0);
     }
-    const panel = byId("diagram"), drawing = drawDiagram(sheet, exact ? Infinity : event, showsFuture);
+    const drawing = drawDiagram(sheet, exact ? Infinity : event, showsFuture);
     const {clientWidth, clientHeight} = byId("stage");
-    const scale = Math.max(SMALLEST_SCALE, Math.min(clientWidth / sheet.width, (clientHeight - 1) / sheet.height));
+    this.showScaled({...sheet, hasEarlier: place > 0, hasLater: showsFuture ? sheet.hasLater : place < own}, drawing,
+      Math.min(clientWidth / sheet.width, (clientHeight - 1) / sheet.height));
+  }
+
+  /**
+   * A sheet that is too wide for the stage scrolls to the playhead.
+   * @param {Sheet} sheet
+   * @param {SVGElement} drawing
+   * @param {number} fitting the scale at which it would fit
+   */
+  showScaled(sheet, drawing, fitting) {
+    const {film, frame} = this.player, panel = byId("diagram"), scale = Math.max(SMALLEST_SCALE, fitting);
     drawing.style.width = `${Math.floor(scale * sheet.width)}px`;
-    this.show({...sheet, hasEarlier: place > 0, hasLater: showsFuture ? sheet.hasLater : place < own}, drawing);
-    panel.scrollLeft = place === own ? scale * edgeOfPast(sheet, event) - 0.8 * clientWidth : 0;
+    drawing.style.maxWidth = scale > fitting ? "" : "100%"; // A scroll bar at the side takes some of the width.
+    this.show(sheet, drawing);
+    if (scale > fitting) panel.scrollLeft = scale * edgeOfPast(sheet, film.events[frame]) - 0.8 * panel.clientWidth;
   }
 
   /** @param {string} text */
