@@ -77,6 +77,7 @@ let captions = 0;
   await speak(language);
   for (const {id} of course.chapters.flat().filter(each => !each.isExercise)) {
     await visit(new URLSearchParams({lesson: id, seed: 1}));
+    for (const caption of player.captions) caption.stage = "cluster"; // The reader may choose it at any caption.
     for (let step = 0; step < player.captions.length; ++step, ++captions) {
       player.seekStep(step);
       player.picks[step].push(-1); // An open question hides the labels of sides.
@@ -118,10 +119,10 @@ class Pictures(CourseTest):
         self.assertEqual(self.each("p.note"), ["receiving snapshot"])
 
         self.resize(390, 664)
-        self.follow("lesson=24-stale-read&step=4")
+        self.follow("lesson=24-stale-read&step=4&stage=cluster")
         self.assertIn("1 (local)", self.find("#client").text)
         self.resize()
-        self.follow("lesson=24-stale-read&step=4")
+        self.follow("lesson=24-stale-read&step=4&stage=cluster")
         self.assertEqual(sorted(self.each(".request b")), ["1 (local)", "waiting…"])
         rows = self.each(".request", "each.getBoundingClientRect().toJSON()")
         starts = self.browser.execute_script("""return [...document.querySelectorAll(".arrow > :first-child")]
