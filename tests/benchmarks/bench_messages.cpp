@@ -8,6 +8,7 @@
 #include <QPainter>
 #include <QtTest>
 
+#include <ctime>
 #include <random>
 
 using namespace raft;
@@ -20,28 +21,32 @@ private Q_SLOTS:
     void aSheetAtAnyMoment_data()
     {
         QTest::addColumn<int>("nodes");
-        QTest::addColumn<QString>("load");
+        QTest::addColumn<QByteArray>("load");
         QTest::addColumn<int>("millions");
         for (const int millions : {1, 10}) {
             for (const char* load : {"idle", "stream", "crashes"})
-                QTest::addRow("5 nodes, %s, %d million events", load, millions) << 5 << load << millions;
-            QTest::addRow("25 nodes, crashes, %d million events", millions) << 25 << "crashes" << millions;
+                QTest::addRow("5 nodes, %s, %d million events", load, millions)
+                    << 5 << QByteArray(load) << millions;
+            QTest::addRow("25 nodes, crashes, %d million events", millions)
+                << 25 << QByteArray("crashes") << millions;
         }
     }
 
     void aSheetAtAnyMoment()
     {
         QFETCH(const int, nodes);
-        QFETCH(const QString, load);
+        QFETCH(const QByteArray, load);
         QFETCH(const int, millions);
         cluster::LabOptions options;
         options.nodes = static_cast<std::size_t>(nodes);
         if (load != "idle")
             options.schedule.push_back({500ms, cluster::command::AppendStream{{}, "stream", 50}, {}});
         if (load == "crashes")
-            options.schedule.push_back({1s, cluster::command::Inflict{trace::fault::Down{NodeId("leader")}, 1s, 2s}, {}});
+            options.schedule.push_back(
+                {1s, cluster::command::Inflict{trace::fault::Down{NodeId("leader")}, 1s, 2s}, {}});
         cluster::Lab lab(options);
-        lab.runUntil(1'000h, [&] { return std::cmp_greater_equal(lab.trace()->size(), millions * 1'000'000); });
+        lab.runUntil(1'000h,
+                     [&] { return std::cmp_greater_equal(lab.trace()->size(), millions * 1'000'000); });
         const trace::TraceStore& trace = *lab.trace();
         const index::RunIndex run = ui::indexOf(trace);
 
@@ -51,17 +56,18 @@ private Q_SLOTS:
         std::vector<double> times;
         for (int sample = 0; sample < 200; ++sample) {
             const std::uint64_t playhead = 1 + random() % trace.size();
-            QElapsedTimer timer;
-            timer.start();
+            const std::clock_t start = std::clock(); // Other programs on the machine do not count.
             const ui::sequence::Sheet sheet = ui::sequence::Diagram().layOut(
-                {trace, run, 1920, 800, 22, ui::spacetime::textWidthIn(theme), playhead, run.events().timeOf(playhead), trace.size(), playhead});
+                {trace, run, 1920, 800, 22, ui::spacetime::textWidthIn(theme), playhead,
+                 run.events().timeOf(playhead), trace.size(), playhead});
             QPainter painter(&image);
             painter.fillRect(image.rect(), theme.color(ui::ColorRole::Surface));
             ui::spacetime::paintSheet(painter, sheet, theme);
-            times.push_back(static_cast<double>(timer.nsecsElapsed()) / 1e6);
+            times.push_back(1e3 * static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC);
         }
         std::ranges::sort(times);
-        qInfo("median %.1f ms, 99th percentile %.1f ms", times[times.size() / 2], times[times.size() * 99 / 100 - 1]);
+        qInfo("median %.1f ms, 99th percentile %.1f ms", times[times.size() / 2],
+              times[times.size() * 99 / 100 - 1]);
     }
 };
 

@@ -61,8 +61,7 @@ void FilteredRun::narrow(std::size_t firstLine)
 const FilteredRun::Numbers& FilteredRun::shown(Category category) const
 {
     const auto number = static_cast<std::size_t>(category);
-    return m_filter.narrows() || !m_filter.has(category) ? m_narrowed[number]
-                                                                     : lines().ofCategory(number);
+    return m_filter.narrows() || !m_filter.has(category) ? m_narrowed[number] : lines().ofCategory(number);
 }
 
 std::optional<std::uint8_t> FilteredRun::laneOf(const raft::NodeId& node) const

@@ -11,7 +11,7 @@ inline constexpr auto heartbeats = static_cast<std::uint8_t>(Category::Heartbeat
 
 // What of a run is drawn. Crashes, pauses, faults and violations always are.
 struct Filter {
-    std::uint32_t categories = ~0U;   // bit i = Category i
+    std::uint32_t categories = ~0U;                         // bit i = Category i
     std::bitset<raft::index::PacketTable::mostRows> hidden; // lanes
     std::optional<std::uint32_t> term;
     friend bool operator==(const Filter&, const Filter&) = default;

@@ -66,7 +66,8 @@ void LaneChooser::fillMenu()
 
 void LaneChooser::retranslate()
 {
-    setText(m_hidden.empty() ? tr("Lanes") : tr("Lanes (%n hidden)", nullptr, static_cast<int>(m_hidden.size())));
+    setText(m_hidden.empty() ? tr("Lanes")
+                             : tr("Lanes (%n hidden)", nullptr, static_cast<int>(m_hidden.size())));
     setToolTip(tr("Choose the nodes that have a lane"));
 }
 

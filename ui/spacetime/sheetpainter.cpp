@@ -7,6 +7,7 @@
 #include <QPainter>
 
 #include <array>
+#include <unordered_map>
 
 namespace ui::spacetime {
 
@@ -35,7 +36,8 @@ QColor colorOf(const Theme& theme, Ink ink, std::uint64_t term)
     case Ink::Ground:
         return theme.color(ColorRole::Surface);
     case Ink::Band:
-        return mixed(theme.color(ColorRole::Surface), theme.color(ColorRole::Text), theme.isDark() ? 0.09 : 0.06);
+        return mixed(theme.color(ColorRole::Surface), theme.color(ColorRole::Text),
+                     theme.isDark() ? 0.09 : 0.06);
     case Ink::Line:
         return mixed(theme.color(ColorRole::Surface), theme.color(ColorRole::Text), 0.28);
     case Ink::Text:
@@ -66,7 +68,8 @@ QPen penOf(const Figure& figure, const Theme& theme)
 {
     if (figure.stroke == Ink::None)
         return Qt::NoPen;
-    QPen pen(colorOf(theme, figure.stroke, figure.term), figure.strokeWidth, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+    QPen pen(colorOf(theme, figure.stroke, figure.term), figure.strokeWidth, Qt::SolidLine, Qt::RoundCap,
+             Qt::RoundJoin);
     if (figure.dash != sequence::Dash::Solid)
         pen.setDashPattern({figure.dash == sequence::Dash::Dashed ? 3.5 : 0.3, 2.8});
     return pen;
@@ -77,9 +80,20 @@ QPen penOf(const Figure& figure, const Theme& theme)
 sequence::TextWidth textWidthIn(const Theme& theme)
 {
     constexpr double em = 100;
-    return [plain = QFontMetricsF(fontOf(theme, Type::Plain, em)),
-            strong = QFontMetricsF(fontOf(theme, Type::Strong, em))](const Text& text, Type type) {
-        return (type == Type::Strong ? strong : plain).horizontalAdvance(QString(text)) / em;
+    // Few words differ, and shaping one takes longer than placing it.
+    struct Ruler {
+        QFontMetricsF metrics;
+        std::unordered_map<std::string, double> widths{};
+    };
+    const auto rulers = std::make_shared<std::array<Ruler, 2>>(
+        std::array{Ruler{QFontMetricsF(fontOf(theme, Type::Plain, em))},
+                   Ruler{QFontMetricsF(fontOf(theme, Type::Strong, em))}});
+    return [rulers](const Text& text, Type type) {
+        Ruler& ruler = rulers->at(type == Type::Strong ? 1 : 0);
+        const auto [known, isNew] = ruler.widths.try_emplace(text.toStdString());
+        if (isNew)
+            known->second = ruler.metrics.horizontalAdvance(QString(text)) / em;
+        return known->second;
     };
 }
 
@@ -90,7 +104,8 @@ void paintSheet(QPainter& painter, const sequence::Sheet& sheet, const Theme& th
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     for (const Figure& figure : sheet.figures) {
-        const QRectF box(QPointF(figure.box.left, figure.box.top), QPointF(figure.box.right, figure.box.bottom));
+        const QRectF box(QPointF(figure.box.left, figure.box.top),
+                         QPointF(figure.box.right, figure.box.bottom));
         const QColor fill = colorOf(theme, figure.fill, figure.term);
         QPolygonF points;
         for (const auto [x, y] : figure.points)
@@ -110,7 +125,8 @@ void paintSheet(QPainter& painter, const sequence::Sheet& sheet, const Theme& th
             break;
         case Figure::Form::Words:
             painter.setFont(fonts.at(static_cast<std::size_t>(figure.type)));
-            painter.drawText(box, Qt::AlignCenter | Qt::TextDontClip | Qt::TextSingleLine, QString(figure.text));
+            painter.drawText(box, Qt::AlignCenter | Qt::TextDontClip | Qt::TextSingleLine,
+                             QString(figure.text));
             break;
         }
     }

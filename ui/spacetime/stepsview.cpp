@@ -22,7 +22,8 @@ using sequence::Sheet;
 
 namespace {
 
-constexpr QSizeF slide(84, 27); // in ems: the type grows with the view, as if that showed a slide of this size
+constexpr QSizeF slide(64,
+                       22); // in ems: the type grows with the view, as if that showed a slide of this size
 constexpr double zoomStep = 1.15;
 constexpr int maxZoom = 5;
 constexpr int stepsPerNotch = 4;
@@ -65,9 +66,10 @@ StepsView::StepsView(Session& session, ThemeManager& themes, QWidget* parent)
 void StepsView::retranslate()
 {
     setAccessibleName(tr("Messages by steps"));
-    setAccessibleDescription(tr("Each node has a lane, and messages are arrows. Left and Right go to the previous or next "
-                                "message or event. Return unfolds a band. Page Up and Page Down turn the page. End "
-                                "returns to the playhead."));
+    setAccessibleDescription(
+        tr("Each node has a lane, and messages are arrows. Left and Right go to the previous or next "
+           "message or event. Return unfolds a band. Page Up and Page Down turn the page. End "
+           "returns to the playhead."));
     outdate();
 }
 
@@ -100,14 +102,15 @@ sequence::View StepsView::viewOf(QSizeF size, const Theme& theme) const
             .run = m_session.index(),
             .width = size.width(),
             .height = size.height(),
-            .em = std::round(std::clamp(em, 0.95 * body, 2.2 * body) * std::pow(zoomStep, m_zoom)),
+            .em = std::round(std::clamp(em, body, 2.4 * body) * std::pow(zoomStep, m_zoom)),
             .widthOf = spacetime::textWidthIn(theme),
             .playhead = m_session.state().n,
             .now = m_session.playhead(),
             .horizon = horizon(),
             .told = m_session.toldStep().value_or(StepSpan()).first,
             .selected = m_session.selected(),
-            .isPlaying = m_session.isRunning() && !m_session.isOnWay()};
+            .isPlaying = m_session.isRunning() && !m_session.isOnWay(),
+            .smallestEm = std::min(10.0, body)};
 }
 
 sequence::View StepsView::viewNow() const
@@ -142,7 +145,8 @@ std::pair<raft::Time, raft::Time> StepsView::times() const
 {
     const sequence::EventRange events = sheet().events;
     const raft::index::EventTable& table = m_session.index().events();
-    return {table.timeOf(events.first), std::max(table.timeOf(events.last), hasPlayhead() ? m_session.playhead() : raft::Time())};
+    return {table.timeOf(events.first),
+            std::max(table.timeOf(events.last), hasPlayhead() ? m_session.playhead() : raft::Time())};
 }
 
 bool StepsView::hasPlayhead() const
@@ -153,7 +157,8 @@ bool StepsView::hasPlayhead() const
 void StepsView::showUpTo(raft::Time time)
 {
     if (m_session.isOpen())
-        m_diagram.showUpTo(viewNow(), m_session.index().events().firstAtOrAfter(time + raft::Duration(1)) - 1);
+        m_diagram.showUpTo(viewNow(),
+                           m_session.index().events().firstAtOrAfter(time + raft::Duration(1)) - 1);
     outdate();
 }
 
@@ -210,7 +215,8 @@ void StepsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
     sequence::View view = viewOf(size, theme);
     view.hasPlayhead = false;
     const Sheet figure = sequence::Diagram(m_diagram).layOut(view);
-    const double scale = std::min(size.width() / figure.width, size.height() / figure.height); // A file cannot scroll.
+    const double scale =
+        std::min(size.width() / figure.width, size.height() / figure.height); // A file cannot scroll.
     if (scale < 1) {
         view.width /= scale;
         view.height /= scale;
@@ -337,12 +343,15 @@ void StepsView::wheelEvent(QWheelEvent* event)
 // From the selection, or else from the playhead. A band takes the cursor, and waits for Return.
 void StepsView::moveCursor(bool isForward)
 {
-    const auto isStop = [](const Item& item) { return item.kind != Item::Kind::Lane && (!isFolded(item) || item.messages > 0); };
+    const auto isStop = [](const Item& item) {
+        return item.kind != Item::Kind::Lane && (!isFolded(item) || item.messages > 0);
+    };
     const std::vector<Item>& items = sheet().items;
     int item = cursorItem();
     if (item < 0 || !isStop(items[static_cast<std::size_t>(item)])) {
         const auto isPast = [this](const Item& each) { return each.events.first <= m_session.state().n; };
-        item = static_cast<int>(std::ranges::find_if_not(items, isPast) - items.begin()) - (isForward ? 1 : 0);
+        item =
+            static_cast<int>(std::ranges::find_if_not(items, isPast) - items.begin()) - (isForward ? 1 : 0);
     }
     do
         item += isForward ? 1 : -1;
@@ -364,10 +373,12 @@ void StepsView::moveCursor(bool isForward)
 
 void StepsView::keyPressEvent(QKeyEvent* event)
 {
-    const int key = (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == Qt::NoModifier ? event->key() : 0;
+    const int key =
+        (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == Qt::NoModifier ? event->key() : 0;
     const bool isShifted = event->modifiers().testFlag(Qt::ShiftModifier);
     if (key == Qt::Key_Left || key == Qt::Key_Right) {
-        isShifted ? scrollBy(key == Qt::Key_Left ? -stepsPerNotch : stepsPerNotch) : moveCursor(key == Qt::Key_Right);
+        isShifted ? scrollBy(key == Qt::Key_Left ? -stepsPerNotch : stepsPerNotch)
+                  : moveCursor(key == Qt::Key_Right);
     } else if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) {
         turnPage(key == Qt::Key_PageDown);
     } else if (key == Qt::Key_Home) {

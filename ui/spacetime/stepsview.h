@@ -21,7 +21,7 @@ class StepsView : public QAbstractScrollArea, public accessible::Items {
 public:
     StepsView(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
-    [[nodiscard]] const sequence::Sheet& sheet() const; // as it is drawn now
+    [[nodiscard]] const sequence::Sheet& sheet() const;            // as it is drawn now
     [[nodiscard]] std::pair<raft::Time, raft::Time> times() const; // that it covers
     [[nodiscard]] bool hasPlayhead() const;
     [[nodiscard]] bool hasUnfolded() const { return m_diagram.hasUnfolded(); }

@@ -57,7 +57,8 @@ Fold Folding::ofEnd(const index::Packet& packet, std::optional<LossCause> loss)
     }
     if (loss == LossCause::ByHand || (isCut && !wasCut)) // The first loss shows where a partition cuts.
         return Fold::News;
-    return packet.category == static_cast<std::uint8_t>(Category::Heartbeats) ? Fold::Heartbeat : Fold::Stream;
+    return packet.category == static_cast<std::uint8_t>(Category::Heartbeats) ? Fold::Heartbeat
+                                                                              : Fold::Stream;
 }
 
 // The network holds or copies a packet.

@@ -49,7 +49,8 @@ private:
     std::vector<std::vector<Link>> m_links;
     std::unordered_map<raft::PacketId, Fold> m_inFlight; // only news and retries
     bool m_isByHand = false;                             // The step began with a command.
-    bool m_hasOccasion = false; // The step has elected a leader or taken a request, so its heartbeats are news.
+    bool m_hasOccasion =
+        false; // The step has elected a leader or taken a request, so its heartbeats are news.
 };
 
 } // namespace ui

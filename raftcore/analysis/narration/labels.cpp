@@ -167,15 +167,17 @@ public:
         if (m_clients.empty())
             return false;
         if (const auto* request = std::get_if<raft::AppendEntries>(&sent.msg)) {
-            return std::ranges::all_of(request->entries,
-                                       [this](const raft::EntryPtr& entry) { return m_clients.contains(entry->client); });
+            return std::ranges::all_of(request->entries, [this](const raft::EntryPtr& entry) {
+                return m_clients.contains(entry->client);
+            });
         }
         if (const auto* reply = std::get_if<raft::EntriesAccepted>(&sent.msg)) {
             return m_first && reply->prevLogIndex.next() >= *m_first
                 && m_others.upper_bound(reply->prevLogIndex) == m_others.upper_bound(reply->matchIndex);
         }
         if (const auto* forward = std::get_if<raft::Forward>(&sent.msg)) {
-            const bool isOfStream = !forward->entries.empty() && m_clients.contains(forward->entries.front().client);
+            const bool isOfStream =
+                !forward->entries.empty() && m_clients.contains(forward->entries.front().client);
             if (!isOfStream)
                 m_otherForwards.emplace(from, forward->request);
             return isOfStream;
@@ -275,8 +277,10 @@ public:
             m_elections.includes(event, static_cast<Category>(note.label.category), timeline)
             && !note.label.commitsOwnEntry;
         const auto* sent = std::get_if<PacketSent>(&event.body);
-        const bool isOfStream = sent != nullptr ? m_stream.includes(event.node, *sent) : note.label.isOfStream;
-        note.label.fold = static_cast<std::uint8_t>(m_folding.of(event, packet, isOfStream, note.label.step, timeline));
+        const bool isOfStream =
+            sent != nullptr ? m_stream.includes(event.node, *sent) : note.label.isOfStream;
+        note.label.fold =
+            static_cast<std::uint8_t>(m_folding.of(event, packet, isOfStream, note.label.step, timeline));
         if (const std::uint64_t action = m_actions.actionOf(event, note.label, timeline)) {
             note.label.isRepeat = true; // Like a repeat, it shares the row of an earlier event.
             note.repeatOf = action;

@@ -19,16 +19,17 @@ struct View {
     const raft::trace::TraceStore& trace;
     const raft::index::RunIndex& run;
     double width = 0, height = 0;
-    double em = 14; // the size of the type
+    double em = 14; // the size of the type, which shrinks by up to 30% for many lanes or a long story
     TextWidth widthOf = estimatedWidth;
     std::uint64_t playhead = 0; // the last event that has happened
     raft::Time now{};           // at the playhead
     std::uint64_t horizon = 0;  // Nothing after this event shows. It is at least the playhead.
     // An event of the step that the sentence tells, or 0. That step is never folded, and its message is in focus.
     std::uint64_t told = 0;
-    Subject selected{}; // A message comes into focus. A request or an entry brings out its story.
+    Subject selected{};      // A message comes into focus. A request or an entry brings out its story.
     bool hasPlayhead = true; // whether a line marks it while it is before the horizon
     bool isPlaying = false;  // The playhead moves by itself, which does not take the user's place away.
+    double smallestEm = 10;  // It does not shrink below this.
 };
 
 // Messages, by steps. It keeps the user's place in the run and choices, and lays out one sheet at a time. The work
@@ -56,9 +57,10 @@ private:
     std::uint64_t m_first = 0; // of the last sheet; 0 = it follows from the playhead
     bool m_isPlaced = false;   // by the user, since the playhead last moved
     // These are as they were for the last sheet.
-    std::uint64_t m_playhead = 0;
+    std::uint64_t m_last = 0, m_playhead = 0;
     Subject m_selected;
     bool m_hasLater = false;
+    double m_shareOfEm = 0;
 };
 
 } // namespace ui::sequence

@@ -12,7 +12,6 @@
 
 namespace ui::sequence {
 
-using raft::Duration;
 using raft::index::Span;
 using raft::index::Standing;
 using Form = Figure::Form;
@@ -32,7 +31,7 @@ public:
         , m_plot(plot)
         , m_grid(grid)
         , m_spacing(spacing)
-        , m_beats(std::span(plot.beats).subspan(spacing.first, spacing.beats.size()))
+        , m_beats(std::span(plot.beats).first(spacing.beats.size()))
         , m_story(selectedStory(view, plot))
         , m_focus(arrowInFocus(view, plot))
     {
@@ -83,7 +82,12 @@ private:
     void addWords(const Words& words, const Box& box, Ink ink, std::uint64_t term = 0, Layer layer = Labels)
     {
         add(m_isDim && layer == Labels ? Symbols : layer,
-            {.form = Form::Words, .box = box, .fill = ink, .text = words.text, .type = words.type, .term = term});
+            {.form = Form::Words,
+             .box = box,
+             .fill = ink,
+             .text = words.text,
+             .type = words.type,
+             .term = term});
         m_taken.push_back(box);
     }
 
@@ -104,12 +108,6 @@ private:
     }
 
     // ------------------------------------------------------------ lanes
-
-    [[nodiscard]] Span spanOf(std::size_t row, raft::Time time) const
-    {
-        const raft::index::NodeLife& life = m_view.run.timeline().nodes()[row];
-        return life.spans[raft::index::Timeline::spanAt(life, time)];
-    }
 
     void drawStretch(double from, double to, double y, const Span& span)
     {
@@ -139,25 +137,22 @@ private:
     void drawLife(std::size_t lane, std::size_t row)
     {
         const double y = m_grid.yOf(lane);
-        const auto changesLane = [lane](const Beat& beat) {
-            return beat.lane == lane && beat.as<Note>() != nullptr && beat.as<Note>()->changesLane;
-        };
-        // The index knows a node's standing by time, so a change at the sheet's first instant needs care.
-        const raft::Time start = m_view.run.events().timeOf(m_sheet.events.first);
-        const auto firstChange = std::ranges::find_if(m_beats, changesLane);
-        Span span = spanOf(row, firstChange != m_beats.end() && firstChange->time == start ? start - Duration(1) : start);
+        Span span = spanBefore(m_view, row, m_sheet.events.first);
         if (!span.term.isZero() && span.standing != Standing::Absent) {
-            const Note term{.symbol = Symbol::Term,
-                            .inside = measured(m_view, SequenceTr::tr("term %1").arg(text::of(span.term)), Type::Small),
-                            .term = span.term};
-            drawSymbol(term, {m_grid.left, y - symbolHeight / 2, m_grid.left + widthOfSymbol(term), y + symbolHeight / 2});
+            const Note term{
+                .symbol = Symbol::Term,
+                .inside = measured(m_view, SequenceTr::tr("term %1").arg(text::of(span.term)), Type::Small),
+                .term = span.term};
+            drawSymbol(
+                term,
+                {m_grid.left, y - symbolHeight / 2, m_grid.left + widthOfSymbol(term), y + symbolHeight / 2});
         }
         double from = m_grid.left;
         for (std::size_t i = 0; i < m_beats.size(); ++i) {
-            const Band* band = m_beats[i].as<Band>();
-            if (band == nullptr && !changesLane(m_beats[i]))
+            const Note* note = m_beats[i].as<Note>();
+            if (note == nullptr || !note->changesLane || m_beats[i].lane != lane)
                 continue;
-            const Span next = spanOf(row, band != nullptr ? band->until - Duration(1) : m_beats[i].time);
+            const Span next = spanBefore(m_view, row, m_beats[i].event + 1);
             if (next != span) {
                 drawStretch(from, m_spacing.beats[i].x, y, std::exchange(span, next));
                 from = m_spacing.beats[i].x;
@@ -176,8 +171,8 @@ private:
             const double from = isOlder ? m_grid.left : m_spacing.beats[i].x;
             while (i < m_beats.size() && m_beats[i].cuts[lane])
                 ++i;
-            addLine(Lanes, {{from, y}, {i < m_beats.size() ? m_spacing.beats[i].x : m_grid.right, y}}, Ink::Fault,
-                    0.14, Dash::Dashed);
+            addLine(Lanes, {{from, y}, {i < m_beats.size() ? m_spacing.beats[i].x : m_grid.right, y}},
+                    Ink::Fault, 0.14, Dash::Dashed);
         }
     }
 
@@ -204,11 +199,17 @@ private:
 
     void drawCrown(const Box& box, std::uint64_t term)
     {
-        constexpr std::array<Point, 7> outline{
-            {{0.12, 0.9}, {-0.02, 0.12}, {0.3, 0.42}, {0.5, -0.02}, {0.7, 0.42}, {1.02, 0.12}, {0.88, 0.9}}};
-        Figure crown{.form = Form::Polygon, .fill = Ink::Term, .stroke = Ink::Ground, .strokeWidth = 0.1, .term = term};
+        constexpr std::array<Point, 7> outline{{{0.12, 0.92},
+                                                {-0.02, 0.12},
+                                                {0.3, 0.42},
+                                                {0.5, -0.02},
+                                                {0.7, 0.42},
+                                                {1.02, 0.12},
+                                                {0.88, 0.92}}};
+        Figure crown{.form = Form::Polygon, .fill = Ink::Term, .term = term};
         for (const Point point : outline)
-            crown.points.push_back({std::lerp(box.left, box.right, point.x), std::lerp(box.top, box.bottom, point.y)});
+            crown.points.push_back(
+                {std::lerp(box.left, box.right, point.x), std::lerp(box.top, box.bottom, point.y)});
         add(Symbols, std::move(crown));
     }
 
@@ -217,7 +218,14 @@ private:
         const std::uint64_t term = note.term.value();
         const double width = box.right - box.left;
         const auto addShape = [&](const Box& shape, double radius, Ink fill, Ink stroke, double line) {
-            add(Symbols, {.form = Form::Box, .box = shape, .radius = radius, .fill = fill, .stroke = stroke, .strokeWidth = line, .term = term});
+            add(Symbols,
+                {.form = Form::Box,
+                 .box = shape,
+                 .radius = radius,
+                 .fill = fill,
+                 .stroke = stroke,
+                 .strokeWidth = line,
+                 .term = term});
             m_taken.push_back(shape);
         };
         const Box disc = Box::around(box.center(), width - 0.15, width - 0.15);
@@ -229,12 +237,15 @@ private:
         case Symbol::Dot:
             return addShape(disc, width / 2, note.ink, Ink::Ground, thinLine);
         case Symbol::Crown:
-            m_taken.push_back(box);
-            return drawCrown(box, term);
+            addShape(box.grown(0.05, 0), 0.2, Ink::Ground, Ink::None, 0);
+            return drawCrown(box.grown(-0.1, -0.08), term);
         case Symbol::Crash:
             addShape(box, 0.25, Ink::Fault, Ink::None, 0);
-            addLine(Symbols, {{box.left + 0.35, box.top + 0.35}, {box.right - 0.35, box.bottom - 0.35}}, Ink::Ground, 0.16);
-            return addLine(Symbols, {{box.left + 0.35, box.bottom - 0.35}, {box.right - 0.35, box.top + 0.35}}, Ink::Ground, 0.16);
+            addLine(Symbols, {{box.left + 0.35, box.top + 0.35}, {box.right - 0.35, box.bottom - 0.35}},
+                    Ink::Ground, 0.16);
+            return addLine(Symbols,
+                           {{box.left + 0.35, box.bottom - 0.35}, {box.right - 0.35, box.top + 0.35}},
+                           Ink::Ground, 0.16);
         case Symbol::Term:
             addShape(box.grown(0, -0.08), symbolHeight / 2, Ink::TermFill, Ink::None, 0);
             return addWords(note.inside, box, Ink::OnTermFill, term, Symbols);
@@ -257,13 +268,20 @@ private:
             ? SequenceTr::tr("appends %1 of term %2").arg(note.inside.text, text::of(note.term))
             : note.above.text + (note.above.isEmpty() || note.inside.isEmpty() ? "" : " ") + note.inside.text;
         // A cell stands for all its entries, so a click on it goes to the end of its step.
-        begin(Item{.events = {beat.event, std::min(m_view.horizon, beat.event + note.entries.size() - (note.entries.empty() ? 0 : 1))},
+        begin(Item{.events = {beat.event,
+                              std::min(m_view.horizon,
+                                       beat.event + note.entries.size() - (note.entries.empty() ? 0 : 1))},
                    .subject = EventRef{beat.event},
                    .description = m_plot.lanes[beat.lane].name.text + ": " + what,
                    .box = note.symbol != Symbol::None ? symbol : placed.label.value_or(Label()).box},
               isDim);
         if (m_view.selected == m_sheet.items.back().subject) {
-            add(Symbols, {.form = Form::Box, .box = m_sheet.items.back().box.grown(0.2, 0.2), .radius = 0.4, .stroke = Ink::Focus, .strokeWidth = 0.14});
+            add(Symbols,
+                {.form = Form::Box,
+                 .box = m_sheet.items.back().box.grown(0.2, 0.2),
+                 .radius = 0.4,
+                 .stroke = Ink::Focus,
+                 .strokeWidth = 0.14});
         }
         drawSymbol(note, symbol);
         if (placed.label)
@@ -285,8 +303,12 @@ private:
                    .messages = band.messages},
               false);
         add(Bands, {.form = Form::Box, .box = box, .radius = 0.45, .fill = Ink::Band});
-        const std::size_t lines = std::min(band.lines.size(), static_cast<std::size_t>((box.bottom - box.top) / lineHeight));
-        Point center{box.center().x, box.center().y - lineHeight * static_cast<double>(lines - 1) / 2};
+        const std::size_t lines =
+            std::min(band.lines.size(), static_cast<std::size_t>((box.bottom - box.top) / lineHeight));
+        constexpr double lowestWords = 12; // Many lanes scroll, and the words should be in sight at first.
+        Point center{box.center().x,
+                     std::min(box.center().y, box.top + lowestWords)
+                         - lineHeight * static_cast<double>(lines - 1) / 2};
         for (const Words& line : std::span(band.lines).first(lines)) {
             addWords(line, Box::around(center, placed.width, lineHeight - 0.01), Ink::Muted);
             center.y += lineHeight;
@@ -299,7 +321,7 @@ private:
         const Beat& beat = m_beats[position];
         const PlacedBeat& placed = m_spacing.beats[position];
         if (const auto* note = beat.as<Note>()) {
-            drawNote(beat, *note, placed, m_story && !m_story->beats[m_spacing.first + position]);
+            drawNote(beat, *note, placed, m_story && !m_story->beats[position]);
         } else if (const auto* band = beat.as<Band>()) {
             drawBand(*band, placed);
         } else if (const auto* incident = beat.as<Incident>(); incident != nullptr && placed.label) {
@@ -321,12 +343,15 @@ private:
     Point drawHead(const PlacedArrow& placed, Ink ink, bool isHollow, double size)
     {
         const double length = std::hypot(placed.tip.x - placed.tail.x, placed.tip.y - placed.tail.y);
-        const Point back{(placed.tail.x - placed.tip.x) / length * size, (placed.tail.y - placed.tip.y) / length * size};
+        const Point back{(placed.tail.x - placed.tip.x) / length * size,
+                         (placed.tail.y - placed.tip.y) / length * size};
         const Point base{placed.tip.x + back.x, placed.tip.y + back.y};
         constexpr double spread = 0.4;
         add(Arrows,
             {.form = Form::Polygon,
-             .points = {placed.tip, {base.x - back.y * spread, base.y + back.x * spread}, {base.x + back.y * spread, base.y - back.x * spread}},
+             .points = {placed.tip,
+                        {base.x - back.y * spread, base.y + back.x * spread},
+                        {base.x + back.y * spread, base.y - back.x * spread}},
              .fill = isHollow ? Ink::Ground : ink,
              .stroke = isHollow ? ink : Ink::None,
              .strokeWidth = thinLine});
@@ -337,15 +362,17 @@ private:
     {
         const Arrow& arrow = m_plot.arrows[placed.arrow];
         const bool isInFocus = m_focus == placed.arrow;
-        const bool isSelected = isInFocus || (!arrow.packet && m_view.selected == Subject(EventRef{arrow.sent}));
+        const bool isSelected =
+            isInFocus || (!arrow.packet && m_view.selected == Subject(EventRef{arrow.sent}));
         const bool isOfStory = m_story && m_story->arrows[placed.arrow];
-        begin(Item{.kind = arrow.packet ? Item::Kind::Message : Item::Kind::Request,
-                   .events = {arrow.sent, std::max(arrow.sent, arrow.ended)},
-                   .subject = arrow.packet ? Subject(PacketRef{*arrow.packet}) : Subject(EventRef{arrow.sent}),
-                   .description = arrow.description,
-                   .box = placed.label ? placed.label->box : Box::around(placed.tip, crossSize, crossSize),
-                   .arrow = std::pair(placed.tail, placed.tip)},
-              m_story && !isOfStory);
+        begin(
+            Item{.kind = arrow.packet ? Item::Kind::Message : Item::Kind::Request,
+                 .events = {arrow.sent, std::max(arrow.sent, arrow.ended)},
+                 .subject = arrow.packet ? Subject(PacketRef{*arrow.packet}) : Subject(EventRef{arrow.sent}),
+                 .description = arrow.description,
+                 .box = placed.label ? placed.label->box : Box::around(placed.tip, crossSize, crossSize),
+                 .arrow = std::pair(placed.tail, placed.tip)},
+            m_story && !isOfStory);
         const Ink ink = isSelected ? Ink::Focus : arrow.ink;
         const double width = isSelected ? boldLine : isOfStory ? 1.4 * arrowLine : arrowLine;
         Point end = placed.tip;
@@ -356,7 +383,9 @@ private:
         else
             add(Arrows, {.form = Form::Box, .box = Box::around(end, 0.4, 0.4), .radius = 0.2, .fill = ink});
         addLine(Arrows, {placed.tail, end}, ink, width,
-                arrow.isHeld ? Dash::Dotted : arrow.isCopy() ? Dash::Dashed : Dash::Solid);
+                arrow.isHeld         ? Dash::Dotted
+                    : arrow.isCopy() ? Dash::Dashed
+                                     : Dash::Solid);
         if (isInFocus)
             m_focused = std::pair(&placed, m_item);
         else if (placed.label)
@@ -371,16 +400,26 @@ private:
         m_item = m_focused->second;
         m_isDim = false;
         std::vector<Box> taken = m_taken;
-        if (placed.label && m_grid.pitch < 2 * Grid::smallestPitch) // A crowded sheet may need the name there.
+        if (placed.label
+            && m_grid.pitch < 2 * Grid::smallestPitch) // A crowded sheet may need the name there.
             taken.push_back(placed.label->box);
-        const auto [box, lines] = fieldsBoxOf(m_view, m_grid, m_plot.arrows[placed.arrow], placed, m_spacing.arrows, taken);
+        const auto [box, lines] =
+            fieldsBoxOf(m_view, m_grid, m_plot.arrows[placed.arrow], placed, m_spacing.arrows, taken);
         const bool hasName = lines.size() > 1;
         if (placed.label && !hasName)
             addLabel(*placed.label, Ink::Focus);
         const Point middle{(placed.tail.x + placed.tip.x) / 2, (placed.tail.y + placed.tip.y) / 2};
-        addLine(Arrows, {middle, {std::clamp(middle.x, box.left, box.right), std::clamp(middle.y, box.top, box.bottom)}},
-                Ink::Focus, thinLine, Dash::Dotted);
-        add(Front, {.form = Form::Box, .box = box, .radius = 0.35, .fill = Ink::Ground, .stroke = Ink::Focus, .strokeWidth = 0.1});
+        addLine(
+            Arrows,
+            {middle, {std::clamp(middle.x, box.left, box.right), std::clamp(middle.y, box.top, box.bottom)}},
+            Ink::Focus, thinLine, Dash::Dotted);
+        add(Front,
+            {.form = Form::Box,
+             .box = box,
+             .radius = 0.35,
+             .fill = Ink::Ground,
+             .stroke = Ink::Focus,
+             .strokeWidth = 0.1});
         const double widest = std::ranges::max(lines, {}, &Words::width).width;
         Point center{0, box.center().y - lineHeight * static_cast<double>(lines.size() - 1) / 2};
         for (const Words& line : lines) {
@@ -396,7 +435,8 @@ private:
 
     void drawPlayhead()
     {
-        if (!m_view.hasPlayhead || m_view.playhead >= m_view.horizon || !m_sheet.events.contains(m_view.playhead))
+        if (!m_view.hasPlayhead || m_view.playhead >= m_view.horizon
+            || !m_sheet.events.contains(m_view.playhead))
             return;
         const auto next = static_cast<std::size_t>(
             std::ranges::upper_bound(m_beats, m_view.playhead, {}, &Beat::event) - m_beats.begin());
@@ -405,15 +445,18 @@ private:
             const Beat& last = m_beats[next - 1];
             const PlacedBeat& placed = m_spacing.beats[next - 1];
             const Band* band = last.as<Band>();
-            const double share = band == nullptr
-                ? 1
-                : static_cast<double>((m_view.now - last.time).count()) / static_cast<double>((band->until - last.time).count());
+            const double share = band == nullptr ? 1
+                                                 : static_cast<double>((m_view.now - last.time).count())
+                    / static_cast<double>((band->until - last.time).count());
             x = placed.x + placed.width * std::clamp(share, 0.0, 1.0);
             x = next < m_beats.size() ? std::min(x + stepGap / 2, m_spacing.beats[next].x) : x;
         }
         const double top = m_grid.incidentsY() + lineHeight / 2;
         addLine(Bands, {{x, top}, {x, m_grid.timesY() - lineHeight / 2}}, Ink::Muted, thinLine);
-        add(Bands, {.form = Form::Polygon, .points = {{x - 0.35, top}, {x + 0.35, top}, {x, top + 0.45}}, .fill = Ink::Text});
+        add(Bands,
+            {.form = Form::Polygon,
+             .points = {{x - 0.35, top}, {x + 0.35, top}, {x, top + 0.45}},
+             .fill = Ink::Text});
     }
 
     void drawTimes()
@@ -427,20 +470,17 @@ private:
             if (beat.as<Band>() != nullptr || (!beginsStory && (x < free || beat.as<Note>() == nullptr)))
                 continue;
             const Words time = measured(m_view, text::clock(beat.time), Type::Small);
-            const Box box = Box::around({x + m_spacing.beats[i].width / 2, m_grid.timesY()}, time.width + 4 * labelMargin, lineHeight);
+            const Box box = Box::around({x + m_spacing.beats[i].width / 2, m_grid.timesY()},
+                                        time.width + 4 * labelMargin, lineHeight);
             if (time.text == last || box.right > m_grid.right
-                || std::ranges::any_of(m_taken, [box = box.grown(0, -0.01)](const Box& each) { return each.overlaps(box); }))
+                || std::ranges::any_of(
+                    m_taken, [box = box.grown(0, -0.01)](const Box& each) { return each.overlaps(box); }))
                 continue;
             begin(std::nullopt, false);
             addWords(time, box, Ink::Muted);
             last = time.text;
             free = x + timesApart;
         }
-    }
-
-    [[nodiscard]] static int countOf(std::uint64_t number)
-    {
-        return static_cast<int>(std::min<std::uint64_t>(number, std::numeric_limits<int>::max()));
     }
 
     // The messages that were sent between steps that follow each other too closely for a band.
@@ -455,13 +495,17 @@ private:
         }
         if (rest == 0)
             return;
-        const Text sentence = SequenceTr::tr("%Ln more messages between these steps", nullptr, countOf(rest));
+        const Text sentence = SequenceTr::tr("%Ln more messages are folded", nullptr, countOf(rest));
         Words words = measured(m_view, sentence, Type::Small);
         if (words.width + 1 > m_grid.right)
             words = measured(m_view, "+" + text::of(rest), Type::Small);
         const Box box{m_grid.right - words.width - 1, m_grid.restY() - lineHeight / 2, m_grid.right,
                       m_grid.restY() + lineHeight / 2};
-        begin(Item{.kind = Item::Kind::Rest, .events = m_sheet.events, .description = sentence, .box = box, .messages = rest},
+        begin(Item{.kind = Item::Kind::Rest,
+                   .events = m_sheet.events,
+                   .description = sentence,
+                   .box = box,
+                   .messages = rest},
               false);
         add(Bands, {.form = Form::Box, .box = box, .radius = 0.45, .fill = Ink::Band});
         addWords(words, box, Ink::Muted);
@@ -470,7 +514,8 @@ private:
     void sortItems()
     {
         std::vector<std::size_t> order(m_sheet.items.size()), places(order.size());
-        std::iota(order.begin(), order.end(), 0); // NOLINT(modernize-use-ranges): GCC 12's headers lack ranges::iota
+        std::iota(order.begin(), order.end(),
+                  0); // NOLINT(modernize-use-ranges): GCC 12's headers lack ranges::iota
         std::ranges::stable_sort(order, {}, [this](std::size_t i) {
             return m_sheet.items[i].kind == Item::Kind::Rest ? UINT64_MAX : m_sheet.items[i].events.first;
         });
@@ -491,7 +536,8 @@ private:
     std::span<const Beat> m_beats; // that have places
     std::optional<Story> m_story;
     std::optional<std::size_t> m_focus;
-    std::optional<std::pair<const PlacedArrow*, std::optional<std::size_t>>> m_focused; // that arrow and its item
+    std::optional<std::pair<const PlacedArrow*, std::optional<std::size_t>>>
+        m_focused; // that arrow and its item
     Sheet m_sheet;
     std::array<std::vector<Figure>, LayerCount> m_layers;
     std::vector<Box> m_taken; // by words and symbols
@@ -502,7 +548,9 @@ private:
 void toPixels(Sheet& sheet, double em)
 {
     const auto scalePoint = [em](Point& point) { point = {point.x * em, point.y * em}; };
-    const auto scaleBox = [em](Box& box) { box = {box.left * em, box.top * em, box.right * em, box.bottom * em}; };
+    const auto scaleBox = [em](Box& box) {
+        box = {box.left * em, box.top * em, box.right * em, box.bottom * em};
+    };
     for (Figure& figure : sheet.figures) {
         std::ranges::for_each(figure.points, scalePoint);
         scaleBox(figure.box);

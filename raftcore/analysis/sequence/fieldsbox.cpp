@@ -28,7 +28,8 @@ FieldsBox inRowOfTimes(const View& view, const Grid& grid, const TextList& field
     for (std::size_t length = all.toStdString().size(); line.width + 2 * padding > grid.right && length > 1;)
         line = measured(view, text::plain(all, --length), Type::Small);
     const double width = line.width + 2 * padding;
-    return {Box::around({std::max(width / 2, std::min(x, grid.right - width / 2)), grid.timesY()}, width, lineHeight),
+    return {Box::around({std::max(width / 2, std::min(x, grid.right - width / 2)), grid.timesY()}, width,
+                        lineHeight),
             {line}};
 }
 
@@ -54,8 +55,9 @@ FieldsBox fieldsBoxOf(const View& view, const Grid& grid, const Arrow& arrow, co
             const Point corner{grid.left + column * searchStep, top + row * searchStep};
             const Box box{corner.x, corner.y, corner.x + width, corner.y + height};
             double cost = distanceTo(box, middle);
-            if (cost >= least
-                || std::ranges::any_of(taken, [wide = box.grown(0.1, 0.1)](const Box& each) { return each.overlaps(wide); }))
+            if (cost >= least || std::ranges::any_of(taken, [wide = box.grown(0.1, 0.1)](const Box& each) {
+                    return each.overlaps(wide);
+                }))
                 continue;
             for (const PlacedArrow& other : arrows) {
                 if (crosses(other.tail, other.tip, box))

@@ -25,6 +25,7 @@ namespace {
 constexpr std::chrono::milliseconds shortestIdleTime{100};
 // While a message is under way, the cluster is waiting and not idle, unless that takes this long.
 constexpr std::chrono::seconds shortestFoldedFlight{1};
+constexpr std::chrono::milliseconds longestBroadcast{5}; // of another program
 // If most lanes are hidden, most steps show nothing. This bounds the search for those that do.
 constexpr std::size_t maxSkippedSteps = 4'000;
 
@@ -43,12 +44,50 @@ std::uint64_t messagesSentIn(const index::RunIndex& run, EventRange events)
 {
     const auto sentBefore = [&packets = run.packets()](std::uint64_t event) {
         const auto positions = std::views::iota(std::size_t(0), packets.size());
-        return std::ranges::partition_point(positions, [&](std::size_t at) { return packets[at].sentN < event; })
+        return std::ranges::partition_point(positions,
+                                            [&](std::size_t at) { return packets[at].sentN < event; })
             - positions.begin();
     };
     return events.last < events.first
         ? 0
         : static_cast<std::uint64_t>(sentBefore(events.last + 1) - sentBefore(events.first));
+}
+
+// The timeline knows a node's standing only by time, but a whole election can happen within one instant.
+index::Span spanBefore(const View& view, std::size_t row, std::uint64_t event)
+{
+    using index::Standing;
+    const index::Timeline& timeline = view.run.timeline();
+    const index::EventTable& table = view.run.events();
+    const index::NodeLife& life = timeline.nodes()[row];
+    const auto standingAt = [&life](Time time) {
+        return life.spans[index::Timeline::spanAt(life, time)].standing;
+    };
+    const Time time = table.timeOf(event - 1);
+    index::Span span{{}, timeline.termAfter(row, event - 1), standingAt(time - Duration(1))};
+    if (time == Time() && span.standing > Standing::Learner) // Every node starts as a follower.
+        span.standing = Standing::Follower;
+    Event change;
+    for (std::uint64_t n = table.firstAtOrAfter(time); n < event; ++n) {
+        const EventClass& kind = table.classOf(n);
+        if (kind.row != row)
+            continue;
+        if (kind.is<Stopped, trace::Paused>()) {
+            span.standing = kind.is<Stopped>() ? Standing::Down : Standing::Paused;
+        } else if (kind.is<Started, Resumed>()) {
+            const bool isKept = kind.is<Resumed>() ? standingAt(time) > Standing::Paused
+                                                   : standingAt(time) == Standing::Learner;
+            span.standing = isKept ? standingAt(time) : Standing::Follower;
+        } else if (kind.is<RoleChanged>() && view.trace.read(n, change)) {
+            const Role role = std::get<RoleChanged>(change.body).to;
+            span.standing = role == Role::Leader ? Standing::Leader
+                : role == Role::Candidate        ? Standing::Candidate
+                : role == Role::PreCandidate     ? Standing::PreCandidate
+                : role == Role::Learner          ? Standing::Learner
+                                                 : Standing::Follower;
+        }
+    }
+    return span;
 }
 
 // Makes one plot.
@@ -88,13 +127,14 @@ private:
         m_step = step.first;
         m_hasTimedOut = false;
         m_cause.reset();
-        const std::size_t before = m_plot.beats.size() + m_packets.size();
-        m_view.trace.forEach(std::max(step.first, m_plot.events.first), std::min(step.last, m_plot.events.last),
-                             [this](const Event& event) {
+        const auto shown = [this] { return m_plot.beats.size() + m_plot.arrows.size() + m_packets.size(); };
+        const std::size_t before = shown();
+        m_view.trace.forEach(std::max(step.first, m_plot.events.first),
+                             std::min(step.last, m_plot.events.last), [this](const Event& event) {
                                  readEvent(event);
                                  return true;
                              });
-        if (m_cause && m_plot.beats.size() + m_packets.size() > before) // It has changed something.
+        if (m_cause && shown() > before) // It has changed something.
             m_packets.try_emplace(*m_cause, false);
     }
 
@@ -108,12 +148,31 @@ private:
         if (const auto incident = isShown ? incidentOf(m_view, event) : std::nullopt)
             return addIncident(event, *incident);
         const std::optional<std::size_t> lane = m_plotter.laneOf(kind.row);
-        if (!lane || (fold == Fold::Stream && !isShown))
+        if (!lane)
             return;
-        if (kind.is<Requested, Responded>())
+        if (isShown && kind.is<Requested, Responded>())
             return addClientArrow(event, *lane);
+        // A step that is shown has all its changes, also those of a stream.
         if (std::optional<Note> note = noteOn(m_view, event, m_hasTimedOut))
             addNote(event, *lane, std::move(*note));
+        const auto* role = std::get_if<RoleChanged>(&event.body);
+        if (!m_run.knows(Known::Reasons)
+            && (kind.is<CommitAdvanced>() || (role != nullptr && role->to == Role::Follower)))
+            showLastArrival(event, kind.row);
+    }
+
+    // Another program reveals what a message has changed only in a later step, such as that of its reply.
+    void showLastArrival(const Event& event, std::size_t row)
+    {
+        constexpr std::uint64_t maxEventsBetween = 500;
+        const std::uint64_t first =
+            std::max({m_plot.events.first, event.n - std::min(event.n, maxEventsBetween),
+                      m_run.events().firstAtOrAfter(event.t - shortestIdleTime)});
+        for (std::uint64_t n = event.n; n-- > first;) {
+            const EventClass& kind = m_run.events().classOf(n);
+            if (Event arrival; kind.row == row && kind.is<PacketDelivered>() && m_view.trace.read(n, arrival))
+                return readPacket(arrival, true);
+        }
     }
 
     void readPacket(const Event& event, bool isShown)
@@ -122,7 +181,8 @@ private:
         const bool arrives = std::holds_alternative<PacketDelivered>(event.body);
         if (!isShown && !arrives)
             return;
-        const auto position = due != nullptr ? m_run.packets().find(due->id) : m_run.packets().ofEvent(event.n);
+        const auto position =
+            due != nullptr ? m_run.packets().find(due->id) : m_run.packets().ofEvent(event.n);
         if (!position || !m_plotter.laneOf(m_run.packets()[*position].from)
             || !m_plotter.laneOf(m_run.packets()[*position].to))
             return;
@@ -174,12 +234,12 @@ private:
         }
         arrow.description = routeOf(arrow, arrow.name.text);
         m_plot.arrows.push_back(std::move(arrow));
-        m_plot.beats.push_back({event.n, m_step, event.t, m_plot.arrows.back().from, Departure{}});
     }
 
     [[nodiscard]] Text routeOf(const Arrow& arrow, const Text& words) const
     {
-        return Text("%1 → %2: %3").arg(m_plot.lanes[arrow.from].name.text, m_plot.lanes[arrow.to].name.text, words);
+        return Text("%1 → %2: %3")
+            .arg(m_plot.lanes[arrow.from].name.text, m_plot.lanes[arrow.to].name.text, words);
     }
 
     // A failed consistency check is no reason to ignore a message: its reply repairs the log.
@@ -243,12 +303,15 @@ private:
         arrow.name.text = arrow.message ? nameOfMessage(*arrow.message, m_run.knows(Known::Reasons))
                                         : Narrator::messageName(packet.kind);
         arrow.ink = arrow.message ? inkOfMessage(*arrow.message) : Ink::Text;
-        arrow.description = routeOf(arrow, arrow.message ? Narrator::message(*arrow.message) : arrow.name.text);
+        arrow.description =
+            routeOf(arrow, arrow.message ? Narrator::message(*arrow.message) : arrow.name.text);
         if (ignored) {
             arrow.end = Arrow::End::Ignored;
-            arrow.description = SequenceTr::tr("%1; ignored: %2").arg(arrow.description, Narrator::why(*ignored));
+            arrow.description =
+                SequenceTr::tr("%1; ignored: %2").arg(arrow.description, Narrator::why(*ignored));
         } else if (arrow.isLost()) {
-            arrow.description = SequenceTr::tr("%1; lost: %2").arg(arrow.description, Narrator::cause(packet.cause));
+            arrow.description =
+                SequenceTr::tr("%1; lost: %2").arg(arrow.description, Narrator::cause(packet.cause));
         }
         m_plot.arrows.push_back(std::move(arrow));
     }
@@ -264,33 +327,46 @@ private:
     // The beats of the arrows come last, because only now do the arrows have their positions.
     void orderArrows()
     {
-        std::erase_if(m_plot.beats, [](const Beat& beat) { return beat.as<Departure>() != nullptr; });
         std::ranges::sort(m_plot.arrows, {}, &Arrow::sent);
         for (std::size_t i = 0; i < m_plot.arrows.size(); ++i) {
             const Arrow& arrow = m_plot.arrows[i];
             if (m_plot.events.contains(arrow.sent))
-                m_plot.beats.push_back({arrow.sent, arrow.sendingStep, timeOf(arrow.sent), arrow.from, Departure{i}});
+                m_plot.beats.push_back(
+                    {arrow.sent, arrow.sendingStep, timeOf(arrow.sent), arrow.from, Departure{i}});
             if (m_plot.events.contains(arrow.ended))
-                m_plot.beats.push_back({arrow.ended, arrow.endingStep, timeOf(arrow.ended), arrow.to, Arrival{i}});
+                m_plot.beats.push_back(
+                    {arrow.ended, arrow.endingStep, timeOf(arrow.ended), arrow.to, Arrival{i}});
         }
+    }
+
+    // Another program sends the requests of a broadcast one by one, and each is a step of its own.
+    [[nodiscard]] std::size_t broadcastOf(std::size_t position) const
+    {
+        const Arrow& own = m_plot.arrows[position];
+        const auto earlier = std::span(m_plot.arrows).first(position) | std::views::reverse;
+        const auto last = std::ranges::find(earlier, own.from, &Arrow::from);
+        if (last == earlier.end() || !own.packet || !last->packet || last->name.text != own.name.text)
+            return position;
+        const bool isTogether = last->sendingStep == own.sendingStep
+            || (!m_run.knows(Known::Reasons) && own.ink == Ink::Text && last->to != own.to
+                && timeOf(own.sent) - timeOf(m_plot.arrows[last->broadcast].sent) < longestBroadcast);
+        return isTogether ? last->broadcast : position;
     }
 
     void nameBroadcasts()
     {
-        const auto areAlike = [](const Arrow& one, const Arrow& other) {
-            return one.packet && other.packet && one.sendingStep == other.sendingStep && one.from == other.from
-                && one.name.text == other.name.text;
-        };
         std::vector<Arrow>& arrows = m_plot.arrows;
-        std::vector<bool> hasSurvivor(arrows.size());
+        // The name of a broadcast that is wholly lost stands after its last cross.
+        std::vector<std::uint64_t> lastEnds(arrows.size());
         for (std::size_t i = 0; i < arrows.size(); ++i) {
-            arrows[i].broadcast = i > 0 && areAlike(arrows[i - 1], arrows[i]) ? arrows[i - 1].broadcast : i;
-            if (!arrows[i].isLost())
-                hasSurvivor[arrows[i].broadcast] = true;
+            arrows[i].broadcast = broadcastOf(i);
+            std::uint64_t& last = lastEnds[arrows[i].broadcast];
+            last = std::max(last, arrows[i].isLost() ? arrows[i].ended : UINT64_MAX);
         }
         for (Arrow& arrow : arrows) {
-            arrow.mayName = !arrow.isLost() || !hasSurvivor[arrow.broadcast];
-            arrow.name = measured(m_view, arrow.name.text + (arrow.remark.isEmpty() ? "" : ", ") + arrow.remark.text);
+            arrow.mayName = !arrow.isLost() || arrow.ended == lastEnds[arrow.broadcast];
+            arrow.name =
+                measured(m_view, arrow.name.text + (arrow.remark.isEmpty() ? "" : ", ") + arrow.remark.text);
         }
     }
 
@@ -313,7 +389,8 @@ private:
             : has(Fold::Retry)            ? SequenceTr::tr("retries")
                                           : SequenceTr::tr("heartbeats");
         band.lines.push_back(measured(m_view, what, Type::Small));
-        band.lines.push_back(measured(m_view, "✉ " + text::of(band.messages), Type::Small));
+        band.lines.push_back(
+            measured(m_view, SequenceTr::tr("%Ln messages", nullptr, countOf(band.messages)), Type::Small));
         return band;
     }
 
@@ -322,16 +399,16 @@ private:
         std::vector<Beat> beats;
         std::uint64_t event = m_plot.events.first - 1, busyUntil = 0;
         Time time = timeOf(m_plot.events.first);
+        auto arrow = m_plot.arrows.begin();
         const auto foldUpTo = [&](std::uint64_t next, Time until) {
-            if (until - time >= (busyUntil >= next ? Duration(shortestFoldedFlight) : Duration(shortestIdleTime)))
+            for (; arrow != m_plot.arrows.end() && arrow->sent <= event; ++arrow)
+                busyUntil = std::max(busyUntil, arrow->ended != 0 ? arrow->ended : UINT64_MAX);
+            if (until - time
+                >= (busyUntil >= next ? Duration(shortestFoldedFlight) : Duration(shortestIdleTime)))
                 beats.push_back({event + 1, 0, time, 0, bandOf({event + 1, next - 1}, time, until)});
         };
         for (Beat& beat : m_plot.beats) {
             foldUpTo(beat.event, beat.time);
-            if (const auto* departure = beat.as<Departure>()) {
-                const Arrow& arrow = m_plot.arrows[departure->arrow];
-                busyUntil = std::max(busyUntil, arrow.isHeld ? 0 : arrow.ended != 0 ? arrow.ended : UINT64_MAX);
-            }
             event = beat.event;
             time = beat.time;
             beats.push_back(std::move(beat));
@@ -408,8 +485,8 @@ Plotter::Plotter(const View& view, std::span<const NodeId> hidden, std::vector<E
     for (const index::NodeLife& node : view.run.timeline().nodes()) {
         const bool isShown = std::ranges::count(hidden, node.id) == 0;
         if (isShown) {
-            m_lanes.push_back(
-                {m_laneOfRow.size(), measured(view, text::plain(node.id.view(), maxNameChars), Type::Strong)});
+            m_lanes.push_back({m_laneOfRow.size(),
+                               measured(view, text::plain(node.id.view(), maxNameChars), Type::Strong)});
         }
         m_laneOfRow.push_back(isShown ? std::optional(m_lanes.size() - 1) : std::nullopt);
     }
@@ -430,7 +507,8 @@ std::uint64_t Plotter::shownBefore(std::uint64_t event) const
     std::uint64_t found = m_news.before(event);
     for (const EventRange range : m_unfolded) {
         if (range.first < event && range.last > found) {
-            if (const std::uint64_t own = m_foldable.before(std::min(event, range.last + 1)); range.contains(own))
+            if (const std::uint64_t own = m_foldable.before(std::min(event, range.last + 1));
+                range.contains(own))
                 found = std::max(found, own);
         }
     }
@@ -442,7 +520,8 @@ std::uint64_t Plotter::shownAfter(std::uint64_t event) const
     std::uint64_t found = m_news.after(event);
     for (const EventRange range : m_unfolded) {
         if (range.last > event && (found == 0 || range.first < found)) {
-            if (const std::uint64_t own = m_foldable.after(std::max(event, range.first - 1)); range.contains(own))
+            if (const std::uint64_t own = m_foldable.after(std::max(event, range.first - 1));
+                range.contains(own))
                 found = found == 0 ? own : std::min(found, own);
         }
     }
@@ -459,7 +538,8 @@ bool Plotter::isOnLanes(std::uint64_t event) const
     const auto position = m_hasHidden && kind.is<PacketSent, PacketDelivered, PacketLost>()
         ? m_view.run.packets().ofEvent(event)
         : std::nullopt;
-    return !position || (laneOf(m_view.run.packets()[*position].from) && laneOf(m_view.run.packets()[*position].to));
+    return !position
+        || (laneOf(m_view.run.packets()[*position].from) && laneOf(m_view.run.packets()[*position].to));
 }
 
 StepSpan Plotter::stepOf(std::uint64_t event) const

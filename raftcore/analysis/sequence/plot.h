@@ -29,14 +29,14 @@ struct Arrow {
         UnderWay, // at the horizon
     };
 
-    std::size_t from = 0, to = 0;     // lanes
+    std::size_t from = 0, to = 0;      // lanes
     std::uint64_t sent = 0, ended = 0; // events; the second is 0 while it is under way
     std::uint64_t sendingStep = 0, endingStep = 0;
     End end = End::Arrived;
     bool isHeld = false;
     Ink ink = Ink::Text;
     std::size_t broadcast = 0; // the first of the arrows that share a name
-    bool mayName = true;       // false for a lost one whose broadcast has one that is not
+    bool mayName = true;       // false for a lost one if another of its broadcast has a better place for that
     Words name{}, remark{};    // It has the second if another arrow names its broadcast.
     Text description{};
     std::optional<raft::PacketId> packet{};
@@ -44,7 +44,10 @@ struct Arrow {
     std::string client{}; // of a request or its reply, and the serials that it covers
     std::uint64_t firstSerial = 0, lastSerial = 0;
 
-    [[nodiscard]] bool isLost() const { return end == End::Lost || end == End::Cut || end == End::ReceiverDown; }
+    [[nodiscard]] bool isLost() const
+    {
+        return end == End::Lost || end == End::Cut || end == End::ReceiverDown;
+    }
     [[nodiscard]] bool isCopy() const { return packet && packet->copies > 0; }
 };
 
@@ -62,7 +65,7 @@ struct Note { // of what happened at a node
     Words inside{}, above{};
     Ink ink = Ink::Text; // of the words above
     raft::Term term{};
-    bool changesLane = false;   // It is another term or role from here on.
+    bool changesLane = false;    // It is another term or role from here on.
     raft::Index first{}, last{}; // the entries that it appends or commits
     raft::Entries entries{};     // that it appends
 };
@@ -136,6 +139,7 @@ private:
     raft::index::EventSet m_news, m_foldable;
 };
 
+raft::index::Span spanBefore(const View& view, std::size_t row, std::uint64_t event); // its term and standing
 std::uint64_t messagesSentIn(const raft::index::RunIndex& run, EventRange events);
 
 } // namespace ui::sequence

@@ -11,7 +11,8 @@ namespace {
 double distanceToLine(Point point, Point from, Point to)
 {
     const Point way{to.x - from.x, to.y - from.y};
-    const double along = ((point.x - from.x) * way.x + (point.y - from.y) * way.y) / (way.x * way.x + way.y * way.y);
+    const double along =
+        ((point.x - from.x) * way.x + (point.y - from.y) * way.y) / (way.x * way.x + way.y * way.y);
     const double share = std::clamp(along, 0.0, 1.0);
     return std::hypot(from.x + way.x * share - point.x, from.y + way.y * share - point.y);
 }
@@ -34,7 +35,8 @@ std::optional<std::size_t> Sheet::itemAt(Point point) const
             return i;
         if (item.box.overlaps(here))
             band = i;
-        if (const double away = item.arrow ? distanceToLine(point, item.arrow->first, item.arrow->second) : reach;
+        if (const double away =
+                item.arrow ? distanceToLine(point, item.arrow->first, item.arrow->second) : reach;
             away < reach) {
             reach = away;
             nearest = i;

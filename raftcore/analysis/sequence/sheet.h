@@ -96,20 +96,20 @@ struct Item {
     };
 
     Kind kind = Kind::Note;
-    EventRange events{};      // of a message: its sending, and its end or else its sending again
-    Subject subject{};        // that a click selects; none for a band
-    Text description{};       // one line
-    Box box{};                // of its words or its symbol
+    EventRange events{}; // of a message: its sending, and its end or else its sending again
+    Subject subject{};   // that a click selects; none for a band
+    Text description{};  // one line
+    Box box{};           // of its words or its symbol
     std::optional<std::pair<Point, Point>> arrow{}; // from the tail to the tip
     std::uint64_t messages = 0;                     // that a band hides
 };
 
 struct Sheet {
-    double width = 0, height = 0; // It is higher than was asked for if the lanes need that.
-    double em = 0;                // It is smaller than was asked for if the lanes or the story need that.
+    double width = 0, height = 0;  // It is higher than was asked for if the lanes need that.
+    double em = 0;                 // It is smaller than was asked for if the lanes or the story need that.
     std::vector<Figure> figures{}; // from back to front
     std::vector<Item> items{};     // the lanes, and then the others in the order of their first events
-    EventRange events{};          // that it covers
+    EventRange events{};           // that it covers
     bool hasEarlier = false, hasLater = false;
 
     [[nodiscard]] std::optional<std::size_t> itemAt(Point point) const;

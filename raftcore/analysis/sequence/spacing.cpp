@@ -10,12 +10,13 @@ namespace ui::sequence {
 
 namespace {
 
-constexpr double margin = 0.7;       // around the sheet
-constexpr double largestPitch = 9;   // Beyond it, arrows are too steep to follow.
-constexpr double shortestRun = 1.3;  // of an arrow along the lanes, so that it slants
-constexpr double runPerLane = 0.25;  // more for each lane that it passes
-constexpr double nudge = 0.4;        // by which a beat moves on while its words have no room
-constexpr double shortOfLane = 0.42; // of the pitch: how far from its receiver an arrow ends that does not arrive
+constexpr double margin = 0.7;      // around the sheet
+constexpr double largestPitch = 9;  // Beyond it, arrows are too steep to follow.
+constexpr double shortestRun = 1.3; // of an arrow along the lanes, so that it slants
+constexpr double runPerLane = 0.25; // more for each lane that it passes
+constexpr double nudge = 0.4;       // by which a beat moves on while its words have no room
+constexpr double shortOfLane =
+    0.42; // of the pitch: how far from its receiver an arrow ends that does not arrive
 constexpr double symbolPadding = 0.6;
 
 Box boxOf(const Words& words, Point center)
@@ -26,7 +27,8 @@ Box boxOf(const Words& words, Point center)
 Point pointAt(const PlacedArrow& arrow, double y)
 {
     const double height = arrow.tip.y - arrow.tail.y;
-    return {arrow.tail.x + (arrow.tip.x - arrow.tail.x) * (height == 0 ? 0.5 : (y - arrow.tail.y) / height), y};
+    return {arrow.tail.x + (arrow.tip.x - arrow.tail.x) * (height == 0 ? 0.5 : (y - arrow.tail.y) / height),
+            y};
 }
 
 // The places on an arrow that lie between the lanes, beginning at its tail and in the middle of each gap.
@@ -50,6 +52,23 @@ std::vector<Point> placesOn(const PlacedArrow& arrow, const Grid& grid)
     return places;
 }
 
+// The places for a note's words, above and below the middle of its symbol.
+std::vector<Point> placesAround(Point symbol, const Words& words)
+{
+    const double aside = std::max(0.0, words.width / 2 - symbolHeight / 2);
+    std::vector<Point> places;
+    for (const double side : {-1.0, 1.0}) {
+        for (const double shift : {0.0, aside, -aside})
+            places.push_back({symbol.x + shift, symbol.y + side * (symbolHeight + lineHeight) / 2});
+    }
+    return places;
+}
+
+double middleOf(const PlacedBeat& note)
+{
+    return note.x + std::max(note.width, symbolHeight) / 2;
+}
+
 class Spacer {
 public:
     Spacer(const Plot& plot, const Grid& grid, double slack)
@@ -65,13 +84,13 @@ public:
 
     Spacing place(std::size_t first, std::size_t end)
     {
-        m_spacing.first = first;
         m_spacing.right = m_x;
         for (std::size_t i = first; i < end && m_spacing.right <= m_grid.right; ++i) {
             const Beat& beat = m_plot.beats[i];
             if (i > first && (beat.step != m_plot.beats[i - 1].step || beat.lane != m_plot.beats[i - 1].lane))
                 m_x += stepGap * m_slack;
-            m_spacing.beats.push_back(std::visit([&](const auto& what) { return add(what, beat); }, beat.what));
+            m_spacing.beats.push_back(
+                std::visit([&](const auto& what) { return add(what, beat); }, beat.what));
             reach(m_x);
         }
         for (std::size_t i = 0; i < m_tails.size() && m_spacing.right <= m_grid.right; ++i) {
@@ -87,7 +106,8 @@ private:
     [[nodiscard]] bool isFree(const Box& box) const
     {
         return box.left >= m_leftmost
-            && std::none_of(m_taken.rbegin(), m_taken.rend(), [&box](const Box& each) { return each.overlaps(box); });
+            && std::none_of(m_taken.rbegin(), m_taken.rend(),
+                            [&box](const Box& each) { return each.overlaps(box); });
     }
 
     void take(const Box& box)
@@ -96,13 +116,15 @@ private:
         reach(box.right);
     }
 
-    // Moves on until the words fit, with their middle `offset` after the beat.
-    Label addWords(const Words& words, double offset, double y)
+    // Takes the first of the places that is free.
+    std::optional<Label> tryWords(const Words& words, const std::vector<Point>& places)
     {
-        while (!isFree(boxOf(words, {m_x + offset, y})))
-            m_x += nudge;
-        take(boxOf(words, {m_x + offset, y}));
-        return {&words, m_taken.back()};
+        const auto free =
+            std::ranges::find_if(places, [&](Point each) { return isFree(boxOf(words, each)); });
+        if (free == places.end())
+            return std::nullopt;
+        take(boxOf(words, *free));
+        return Label{&words, m_taken.back()};
     }
 
     PlacedBeat add(const Departure& departure, const Beat& beat)
@@ -121,12 +143,13 @@ private:
     PlacedBeat add(const Note& note, const Beat& beat)
     {
         PlacedBeat placed{.width = widthOfSymbol(note)};
-        m_x = std::max(m_x, m_laneFree[beat.lane]);
-        if (!note.above.isEmpty()) {
-            const double y = m_grid.yOf(beat.lane) - (symbolHeight + lineHeight) / 2;
-            placed.label = addWords(note.above, std::max(placed.width, symbolHeight) / 2, y);
+        for (placed.x = std::max(m_x, m_laneFree[beat.lane]); !note.above.isEmpty(); placed.x += nudge) {
+            placed.label =
+                tryWords(note.above, placesAround({middleOf(placed), m_grid.yOf(beat.lane)}, note.above));
+            if (placed.label)
+                break;
         }
-        placed.x = m_x;
+        m_x = placed.x;
         m_laneFree[beat.lane] = m_x + placed.width + (placed.width > 0 ? 0.1 : 0);
         reach(m_x + placed.width);
         return placed;
@@ -134,8 +157,11 @@ private:
 
     PlacedBeat add(const Incident& incident, const Beat& /*beat*/)
     {
-        const Label label = addWords(incident.words, incident.words.width / 2, m_grid.incidentsY());
-        return {m_x, 0, label};
+        for (;; m_x += nudge) {
+            if (const auto label =
+                    tryWords(incident.words, {{m_x + incident.words.width / 2, m_grid.incidentsY()}}))
+                return {m_x, 0, label};
+        }
     }
 
     PlacedBeat add(const Band& band, const Beat& /*beat*/)
@@ -176,12 +202,10 @@ private:
         const std::vector<Point> places = hasCross && !isOnLane
             ? std::vector<Point>{{cross.right + labelMargin + words.width / 2 + 0.01, placed.tip.y}}
             : placesOn(placed, m_grid);
-        const auto free = std::ranges::find_if(places, [&](Point each) { return isFree(boxOf(words, each)); });
-        if (!words.isEmpty() && free == places.end())
-            return false;
         if (!words.isEmpty()) {
-            take(boxOf(words, *free));
-            placed.label = {&words, m_taken.back()};
+            placed.label = tryWords(words, places);
+            if (!placed.label)
+                return false;
         }
         if (hasCross)
             take(cross);
@@ -297,41 +321,57 @@ Spacing spaced(const Plot& plot, const Grid& grid, std::size_t first, std::size_
 void untangle(const Plot& plot, const Grid& grid, Spacing& spacing)
 {
     std::vector<Box> fixed;
+    std::vector<const Box*> labels;
     for (std::size_t i = 0; i < spacing.beats.size(); ++i) {
         const PlacedBeat& beat = spacing.beats[i];
-        if (plot.beats[spacing.first + i].as<Band>() != nullptr)
+        if (plot.beats[i].as<Band>() != nullptr)
             fixed.push_back({beat.x, 0, beat.x + beat.width, grid.timesY()});
         else if (beat.label)
-            fixed.push_back(beat.label->box);
+            labels.push_back(&beat.label->box);
     }
     for (const PlacedArrow& arrow : spacing.arrows) {
         if (arrow.hasTip && plot.arrows[arrow.arrow].isLost())
             fixed.push_back(Box::around(arrow.tip, crossSize, crossSize));
+        if (arrow.label)
+            labels.push_back(&arrow.label->box);
     }
-    for (PlacedArrow& own : spacing.arrows) {
-        const Arrow& arrow = plot.arrows[own.arrow];
-        if (!own.label || arrow.isLost())
-            continue;
-        // The fellow arrows of a broadcast may run through its name, which is theirs too.
-        const auto costOf = [&](const Box& box) {
-            const auto isHit = [&box](const Box& each) { return each.overlaps(box); };
-            int cost = box.left < grid.left || box.right > grid.right || std::ranges::any_of(fixed, isHit) ? 1'000 : 0;
-            for (const PlacedArrow& other : spacing.arrows) {
-                if (&other != &own && other.label && isHit(other.label->box))
-                    cost += 1'000;
-                else if (plot.arrows[other.arrow].broadcast != arrow.broadcast && crosses(other.tail, other.tip, box))
-                    ++cost;
-            }
-            return cost;
-        };
-        int least = costOf(own.label->box);
-        for (const Point place : placesOn(own, grid)) {
-            const Box box = boxOf(*own.label->words, place);
-            if (const int cost = least > 0 ? costOf(box) : least; cost < std::min(least, 1'000)) {
+    const auto isFree = [&](const Box& box, const Label& own) {
+        return box.left >= grid.left && box.right <= grid.right
+            && std::ranges::none_of(fixed, [&box](const Box& each) { return each.overlaps(box); })
+            && std::ranges::none_of(labels,
+                                    [&](const Box* each) { return each != &own.box && each->overlaps(box); });
+    };
+    // The arrows of a broadcast may run through its name. To hide the head of an arrow is worse than to cross it.
+    const auto costOf = [&](const Box& box, std::optional<std::size_t> broadcast) {
+        int cost = 0;
+        for (const PlacedArrow& other : spacing.arrows) {
+            cost += plot.arrows[other.arrow].broadcast != broadcast && crosses(other.tail, other.tip, box)
+                ? 1
+                : 0;
+            cost += Box::around(other.tip, 1.2, 1.2).overlaps(box) ? 2 : 0;
+        }
+        return cost;
+    };
+    const auto move = [&](Label& label, const std::vector<Point>& places,
+                          std::optional<std::size_t> broadcast) {
+        int least = costOf(label.box, broadcast);
+        for (const Point place : places) {
+            const Box box = boxOf(*label.words, place);
+            if (const int cost = least > 0 ? costOf(box, broadcast) : 0; cost < least && isFree(box, label)) {
                 least = cost;
-                own.label->box = box;
+                label.box = box;
             }
         }
+    };
+    for (std::size_t i = 0; i < spacing.beats.size(); ++i) {
+        std::optional<Label>& label = spacing.beats[i].label;
+        const Beat& beat = plot.beats[i];
+        if (label && beat.as<Note>() != nullptr)
+            move(*label, placesAround({middleOf(spacing.beats[i]), grid.yOf(beat.lane)}, *label->words), {});
+    }
+    for (PlacedArrow& own : spacing.arrows) {
+        if (own.label && !plot.arrows[own.arrow].isLost())
+            move(*own.label, placesOn(own, grid), plot.arrows[own.arrow].broadcast);
     }
 }
 

@@ -28,7 +28,7 @@ struct Grid {
     [[nodiscard]] static double heightFor(std::size_t lanes);
     [[nodiscard]] double yOf(std::size_t lane) const { return top + pitch * static_cast<double>(lane); }
     [[nodiscard]] double incidentsY() const { return top - (symbolHeight + lineHeight) / 2 - lineHeight; }
-    [[nodiscard]] double timesY() const { return yOf(lanes - 1) + symbolHeight / 2 + lineHeight; }
+    [[nodiscard]] double timesY() const { return yOf(lanes - 1) + symbolHeight / 2 + 1.5 * lineHeight; }
     [[nodiscard]] double restY() const { return timesY() + lineHeight + 0.1; }
 };
 
@@ -54,7 +54,6 @@ struct PlacedArrow {
 
 // No two labels overlap, and x never falls from one beat to the next.
 struct Spacing {
-    std::size_t first = 0; // the plot's beat that is beats[0]
     std::vector<PlacedBeat> beats;
     std::vector<PlacedArrow> arrows;
     double right = 0; // of everything
@@ -63,7 +62,7 @@ struct Spacing {
 // Places the beats from `first` up to `end`, as far left as their words allow. `slack` is at least 1, and widens the
 // gaps between steps. It gives up as soon as they pass the grid's right edge.
 Spacing spaced(const Plot& plot, const Grid& grid, std::size_t first, std::size_t end, double slack = 1);
-// Moves each name along its arrow to where the fewest other arrows run through it.
+// Moves each name along its arrow, and each note around its symbol, to where the fewest other arrows run through it. The spacing must begin with the first beat.
 void untangle(const Plot& plot, const Grid& grid, Spacing& spacing);
 
 double widthOfSymbol(const Note& note);

@@ -143,26 +143,31 @@ private:
             : rejected != nullptr && rejected->prevLogIndex == entries->prevLogIndex;
     }
 
-    // It asks only about earlier arrows.
+    [[nodiscard]] bool carriesStory(const Arrow& arrow) const
+    {
+        if (const auto* request = std::get_if<AppendEntries>(arrow.message.get()))
+            return hasOwnEntry(request->prevLogIndex.next(), request->entries);
+        const auto* forward = std::get_if<Forward>(arrow.message.get());
+        if (forward == nullptr)
+            return false;
+        const auto isOwnEntry = [this](const ForwardedEntry& entry) {
+            return isOwn(entry.client, entry.serial, entry.serial);
+        };
+        return forward->entries.empty() ? m_steps.contains(arrow.sendingStep)
+                                        : std::ranges::any_of(forward->entries, isOwnEntry);
+    }
+
     [[nodiscard]] bool isOfStory(std::size_t position) const
     {
         const Arrow& arrow = m_plot.arrows[position];
         if (!arrow.message)
             return isOwn(arrow.client, arrow.firstSerial, arrow.lastSerial);
-        if (m_steps.contains(arrow.endingStep)) // Its arrival has appended, committed or answered.
+        if (carriesStory(arrow)
+            || m_steps.contains(arrow.endingStep)) // Its arrival has committed or answered.
             return true;
-        if (const auto* request = std::get_if<AppendEntries>(arrow.message.get()))
-            return hasOwnEntry(request->prevLogIndex.next(), request->entries);
-        if (const auto* forward = std::get_if<Forward>(arrow.message.get())) {
-            const auto isOwnEntry = [this](const ForwardedEntry& entry) {
-                return isOwn(entry.client, entry.serial, entry.serial);
-            };
-            return forward->entries.empty() ? m_steps.contains(arrow.sendingStep)
-                                            : std::ranges::any_of(forward->entries, isOwnEntry);
-        }
         for (std::size_t i = 0; i < position; ++i) {
             const Arrow& request = m_plot.arrows[i];
-            if (m_story.arrows[i] && request.message && request.from == arrow.to && request.to == arrow.from
+            if (request.from == arrow.to && request.to == arrow.from && carriesStory(request)
                 && answers(*arrow.message, *request.message))
                 return true;
         }
@@ -205,9 +210,11 @@ std::optional<Story> selectedStory(const View& view, const Plot& plot)
 std::optional<std::size_t> arrowInFocus(const View& view, const Plot& plot)
 {
     const auto find = [&plot](const auto& test) {
-        const auto found = std::ranges::find_if(plot.arrows, [&](const Arrow& each) { return each.message && test(each); });
-        return found == plot.arrows.end() ? std::nullopt
-                                          : std::optional(static_cast<std::size_t>(found - plot.arrows.begin()));
+        const auto found =
+            std::ranges::find_if(plot.arrows, [&](const Arrow& each) { return each.message && test(each); });
+        return found == plot.arrows.end()
+            ? std::nullopt
+            : std::optional(static_cast<std::size_t>(found - plot.arrows.begin()));
     };
     if (const std::uint64_t event = eventOfSelection(view); event != 0)
         return find([event](const Arrow& each) { return each.sent == event || each.ended == event; });

@@ -13,7 +13,8 @@ struct Story {
     std::vector<bool> arrows, beats; // as in the plot
 };
 
-std::optional<Story> selectedStory(const View& view, const Plot& plot); // nothing if no such thing is selected
+std::optional<Story> selectedStory(const View& view,
+                                   const Plot& plot); // nothing if no such thing is selected
 // The selected arrow, or else that of the step that is told.
 std::optional<std::size_t> arrowInFocus(const View& view, const Plot& plot);
 

@@ -70,8 +70,14 @@ std::optional<Note> noteOnRole(const View& view, const RoleChanged& role, bool h
 
 Words measured(const View& view, Text text, Type type)
 {
-    const double width = text.isEmpty() ? 0 : view.widthOf(text, type) * (type == Type::Small ? smallType : 1);
+    const double width =
+        text.isEmpty() ? 0 : view.widthOf(text, type) * (type == Type::Small ? smallType : 1);
     return {std::move(text), type, width};
+}
+
+int countOf(std::uint64_t number)
+{
+    return static_cast<int>(std::min<std::uint64_t>(number, std::numeric_limits<int>::max()));
 }
 
 Text indexRange(Index first, Index last)
@@ -99,7 +105,8 @@ Text nameOfMessage(const Message& message, bool knowsReasons)
         return yes(vote->pre ? SequenceTr::tr("pre-vote") : SequenceTr::tr("vote"));
     if (std::holds_alternative<VoteRejected>(message))
         return no(SequenceTr::tr("denied"));
-    return std::holds_alternative<Forward>(message) ? SequenceTr::tr("forward") : Narrator::messageName(kindOf(message));
+    return std::holds_alternative<Forward>(message) ? SequenceTr::tr("forward")
+                                                    : Narrator::messageName(kindOf(message));
 }
 
 Ink inkOfMessage(const Message& message)
@@ -121,13 +128,15 @@ TextList fieldsOfMessage(const Message& message)
     return std::visit(
         Overloaded{
             [&](const RequestVote& m) -> TextList {
-                return {fieldList({term, {"candidateId", of(m.candidateId)}}),
-                        fieldList({{"lastLogIndex", of(m.lastLogIndex)}, {"lastLogTerm", of(m.lastLogTerm)}})};
+                return {
+                    fieldList({term, {"candidateId", of(m.candidateId)}}),
+                    fieldList({{"lastLogIndex", of(m.lastLogIndex)}, {"lastLogTerm", of(m.lastLogTerm)}})};
             },
             [&](const VoteAccepted&) -> TextList { return {fieldList({term, {"voteGranted", "true"}})}; },
             [&](const VoteRejected&) -> TextList { return {fieldList({term, {"voteGranted", "false"}})}; },
             [&](const AppendEntries& m) -> TextList {
-                return {fieldList({term, {"prevLogIndex", of(m.prevLogIndex)}, {"prevLogTerm", of(m.prevLogTerm)}}),
+                return {fieldList(
+                            {term, {"prevLogIndex", of(m.prevLogIndex)}, {"prevLogTerm", of(m.prevLogTerm)}}),
                         fieldList({{"entries", carriedBy(m)}, {"leaderCommit", of(m.leaderCommit)}})};
             },
             [&](const EntriesAccepted& m) -> TextList {
@@ -189,7 +198,8 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
         Overloaded{
             [&](const TimerFired& fired) -> Result {
                 return fired.timer == Timer::Election
-                    ? Result(Note{.symbol = Symbol::Timeout, .above = measured(view, SequenceTr::tr("times out"))})
+                    ? Result(Note{.symbol = Symbol::Timeout,
+                                  .above = measured(view, SequenceTr::tr("times out"))})
                     : std::nullopt;
             },
             [&](const RoleChanged& role) -> Result { return noteOnRole(view, role, hasTimedOut); },
@@ -215,9 +225,9 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
                             .last = commit.to};
             },
             [&](const LogTruncated& truncated) -> Result {
-                return Note{.above = measured(view,
-                                              SequenceTr::tr("overwrites %1").arg(indexRange(truncated.from, {})),
-                                              Type::Strong),
+                return Note{.above = measured(
+                                view, SequenceTr::tr("overwrites %1").arg(indexRange(truncated.from, {})),
+                                Type::Strong),
                             .ink = Ink::Fault,
                             .first = truncated.from,
                             .last = truncated.from};
@@ -238,11 +248,16 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
                 const bool isFirst = started.incarnation <= Incarnation(1);
                 return event.t == Time()
                     ? std::nullopt
-                    : Result(ofLife(Symbol::Dot, isFirst ? SequenceTr::tr("starts") : SequenceTr::tr("restarts"),
+                    : Result(ofLife(Symbol::Dot,
+                                    isFirst ? SequenceTr::tr("starts") : SequenceTr::tr("restarts"),
                                     Ink::Text));
             },
-            [&](const Paused&) -> Result { return ofLife(Symbol::Dot, SequenceTr::tr("paused"), Ink::Fault); },
-            [&](const Resumed&) -> Result { return ofLife(Symbol::Dot, SequenceTr::tr("resumes"), Ink::Text); },
+            [&](const Paused&) -> Result {
+                return ofLife(Symbol::Dot, SequenceTr::tr("paused"), Ink::Fault);
+            },
+            [&](const Resumed&) -> Result {
+                return ofLife(Symbol::Dot, SequenceTr::tr("resumes"), Ink::Text);
+            },
             [](const auto&) -> Result { return std::nullopt; },
         },
         event.body);
@@ -254,10 +269,11 @@ std::optional<Incident> incidentOf(const View& view, const Event& event)
         return Incident{measured(view, SequenceTr::tr("violation"), Type::Strong), Ink::Alarm};
     const auto* began = std::get_if<FaultBegan>(&event.body);
     const auto* healed = std::get_if<FaultHealed>(&event.body);
-    const index::FaultSpan* span = healed != nullptr ? view.run.timeline().fault(healed->id, event.n) : nullptr;
+    const index::FaultSpan* span =
+        healed != nullptr ? view.run.timeline().fault(healed->id, event.n) : nullptr;
     const Fault* what = began != nullptr ? &began->fault : span != nullptr ? &span->fault : nullptr;
-    if (what == nullptr || std::holds_alternative<fault::Down>(*what) || std::holds_alternative<fault::Pause>(*what)
-        || std::holds_alternative<fault::HoldTimer>(*what))
+    if (what == nullptr || std::holds_alternative<fault::Down>(*what)
+        || std::holds_alternative<fault::Pause>(*what) || std::holds_alternative<fault::HoldTimer>(*what))
         return std::nullopt;
     if (began == nullptr)
         return Incident{measured(view, SequenceTr::tr("healed"), Type::Small), Ink::Muted};

@@ -18,6 +18,7 @@ Ink inkOfMessage(const raft::Message& message);
 TextList fieldsOfMessage(const raft::Message& message); // as Figure 2 names them, in a few short lines
 Text nameOfRequest(const raft::trace::Requested& request);
 Text nameOfReply(const raft::trace::Responded& reply);
+int countOf(std::uint64_t number);                    // for a plural form
 Text indexRange(raft::Index first, raft::Index last); // "#3", "#3–5"
 
 // Nothing if the lane has no sign for the event. A candidate that has timed out in this step needs no further word.

@@ -326,8 +326,6 @@ def scene_panels(studio):
     take_tabs((858, 236, 422, 474), 250, events=946, packets=1060, clients=1124, why=1002)
     studio.take("panel-timeline", (270, 568, 586, 144))
     studio.key("alt+3")
-    studio.key("ctrl+t")
-    studio.take("panel-space-time", (0, 424, 1280, 288))
     take_tabs((0, 80, 332, 334), 94, state=140, inspector=205)
     studio.key("ctrl+k")
     studio.desktop.do("type", "cut s1 -> s2")
@@ -346,3 +344,13 @@ def scene_votes(studio):
     take_marks(studio, candidate=(140, 388, 182, 108), voted=(318, 436, 110, 24))
     studio.key(*["comma"] * 8)
     take_marks(studio, vote_cast=(318, 436, 110, 24))
+
+
+def scene_messages(studio):
+    studio.shell("raftarium-cli lab --nodes 3 --rules basic --for 2.58s --write 'set x 5@2.5s' --delay 10ms --quiet "
+                 "--trace messages.raftlog")
+    studio.start("messages.raftlog")
+    studio.click(703, 737)  # the last button of the play bar
+    studio.desktop.do("mousemove", 500, 15)
+    studio.key("alt+7")
+    studio.take("panel-messages", (0, 80, 1280, 460))

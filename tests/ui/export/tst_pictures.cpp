@@ -12,7 +12,7 @@
 #include "ui/export/transcriptdialog.h"
 #include "ui/logs/logsview.h"
 #include "ui/session/session.h"
-#include "ui/spacetime/spacetimeview.h"
+#include "ui/spacetime/stepsview.h"
 #include "ui/theme/thememanager.h"
 
 #include <QBuffer>
@@ -52,7 +52,7 @@ struct World {
     ThemeManager themes;
     ActionRegistry actions{themes};
     ClusterView picture{session, themes, actions};
-    SpaceTimeView spaceTime{session, themes};
+    StepsView spaceTime{session, themes};
     LogsView logs{session, themes};
     ChartsView charts{session, themes};
 };

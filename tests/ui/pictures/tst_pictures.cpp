@@ -17,6 +17,7 @@
 #include "raftcore/analysis/index/runindex.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
+#include "ui/spacetime/stepsview.h"
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelinepainter.h"
 
@@ -184,6 +185,10 @@ private:
             session.seek(firstCandidacy(*run));
             SpaceTimeView(session, themes).drawOn(painter, size, theme);
         };
+        const auto messages = [this](QPainter& painter, QSizeF size, const Theme& theme, double) {
+            session.seek(firstCandidacy(*run) + raft::Duration(60'000));
+            StepsView(session, themes).drawOn(painter, size, theme);
+        };
         const auto line = [this](QPainter& painter, QSizeF size, const Theme& theme, double) {
             const auto& model = session.index().timeline();
             const timeline::Layout layout = timeline::layOut(model, timeline::measuresOf(theme), size, timeline::wholeRun(run->lastTime()), run->lastTime(), 0);
@@ -231,6 +236,7 @@ private:
                 {"cluster-parted", {420, 300}, clusterAt(Time(1'600'000))},
                 {"logs", {420, 190}, logs},
                 {"space-time", {420, 220}, spaceTime},
+                {"messages", {640, 280}, messages},
                 {"timeline", {420, 150}, line},
                 {"charts", {560, 470}, charts},
                 {"page", {420, 300}, page},

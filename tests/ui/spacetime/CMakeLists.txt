@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: MIT
-foreach(name filteredruntest diagramlayouttest spacetimeviewtest)
-  raftarium_test(ui_spacetime_${name} SOURCES ${name}.cpp LINK ui_spacetime test_support_trace)
+foreach(name filteredruntest diagramlayouttest spacetimeviewtest stepsviewtest)
+  raftarium_test(ui_spacetime_${name} SOURCES ${name}.cpp LINK ui_spacetime raftcore_cluster test_support_trace)
 endforeach()

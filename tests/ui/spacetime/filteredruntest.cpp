@@ -120,7 +120,9 @@ private Q_SLOTS:
         QVERIFY(index.shown(Category::Replication).empty());
         QVERIFY(!index.shown(Category::Elections).empty());
         for (const std::uint32_t line : index.shown(Category::Elections))
-            QCOMPARE(std::pair(index.lines()[line].from + index.lines()[line].to, index.lines()[line].from * index.lines()[line].to), std::pair(3, 2));
+            QCOMPARE(std::pair(index.lines()[line].from + index.lines()[line].to,
+                               index.lines()[line].from * index.lines()[line].to),
+                     std::pair(3, 2));
         for (std::uint64_t n = 1; n <= store->size(); ++n) {
             if (const auto& event = index.events().classOf(n); event.is<Stopped, raft::EntryAppended>())
                 QCOMPARE(index.showsMark(n), (event.row == 1 || event.row == 2) && event.is<Stopped>());

@@ -5,7 +5,9 @@
 #include "raftcore/analysis/sequence/diagram.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/runner.h"
+#include "raftcore/trace/file.h"
 #include "tests/raftcore/analysis/narration/chaosrun.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <random>
@@ -21,7 +23,9 @@ namespace command = cluster::command;
 namespace {
 
 struct ShownRun {
-    explicit ShownRun(std::shared_ptr<const TraceStore> events) : store(std::move(events)), run(ui::indexOf(*store))
+    explicit ShownRun(std::shared_ptr<const TraceStore> events)
+        : store(std::move(events))
+        , run(ui::indexOf(*store))
     {
         store->forEach(1, store->size(), [this](const Event& event) {
             all.push_back(event);
@@ -37,7 +41,7 @@ struct ShownRun {
                 .run = run,
                 .width = 1280,
                 .height = 460,
-                .em = 15,
+                .em = 20,
                 .playhead = playhead,
                 .now = at(playhead).t,
                 .horizon = playhead};
@@ -48,8 +52,9 @@ struct ShownRun {
     template <class Body>
     [[nodiscard]] std::uint64_t first(std::uint64_t after = 0) const
     {
-        const auto found = std::ranges::find_if(
-            all, [after](const Event& event) { return event.n > after && std::holds_alternative<Body>(event.body); });
+        const auto found = std::ranges::find_if(all, [after](const Event& event) {
+            return event.n > after && std::holds_alternative<Body>(event.body);
+        });
         return found != all.end() ? found->n : 0;
     }
 
@@ -57,7 +62,10 @@ struct ShownRun {
     {
         std::uint64_t count = 0;
         for (std::uint64_t n = range.first; n <= range.last; ++n)
-            count += std::holds_alternative<PacketSent>(at(n).body) || std::holds_alternative<PacketDuplicated>(at(n).body) ? 1U : 0U;
+            count += std::holds_alternative<PacketSent>(at(n).body)
+                    || std::holds_alternative<PacketDuplicated>(at(n).body)
+                ? 1U
+                : 0U;
         return count;
     }
 
@@ -67,11 +75,13 @@ struct ShownRun {
 };
 
 // S1 wins at once, and then the commands follow.
-ShownRun played(std::size_t nodes, std::vector<cluster::Planned> commands, Time end)
+ShownRun played(std::size_t nodes, std::vector<cluster::Planned> commands, Time end,
+                RuleSet rules = RuleSet::Basic)
 {
     cluster::LabOptions options;
     options.nodes = nodes;
-    options.rules = rulesOf(RuleSet::Basic);
+    options.firstElectionAfter = {};
+    options.rules = rulesOf(rules);
     options.schedule = std::move(commands);
     options.schedule.insert(options.schedule.begin(), {1ms, command::TimeOutNode{NodeId("S1")}, {}});
     cluster::Lab lab(options);
@@ -108,12 +118,15 @@ void checkWords(const Sheet& sheet)
         if (figure.form != Figure::Form::Words)
             continue;
         const double size = sheet.em * (figure.type == Type::Small ? smallType : 1);
-        const Box ink = Box::around(figure.box.center(), estimatedWidth(figure.text, figure.type) * size, 1.2 * size);
+        const Box ink =
+            Box::around(figure.box.center(), estimatedWidth(figure.text, figure.type) * size, 1.2 * size);
         const QByteArray name = QString(figure.text).toUtf8();
-        QVERIFY2(ink.left >= 0 && ink.top >= 0 && ink.right <= sheet.width && ink.bottom <= sheet.height, name);
+        QVERIFY2(ink.left >= 0 && ink.top >= 0 && ink.right <= sheet.width && ink.bottom <= sheet.height,
+                 name);
         QVERIFY2(ink.left >= figure.box.left - 0.01 && ink.right <= figure.box.right + 0.01, name);
         for (const Figure* other : words)
-            QVERIFY2(!other->box.grown(-0.01, -0.01).overlaps(figure.box), name + " | " + QString(other->text).toUtf8());
+            QVERIFY2(!other->box.grown(-0.01, -0.01).overlaps(figure.box),
+                     name + " | " + QString(other->text).toUtf8());
         words.push_back(&figure);
     }
 }
@@ -162,9 +175,12 @@ void checkNews(const Sheet& sheet, const ShownRun& run, bool hasStream, int& fou
         else if (arrival == 0 || run.at(n).node != run.at(arrival).node || run.at(n).t != run.at(arrival).t
                  || kind.is<TimerFired, WriteDurable, Requested, Started, AdminGiven>())
             arrival = 0;
-        else if (kind.is<TermChanged, RoleChanged, LogTruncated>() || (kind.is<CommitAdvanced>() && !hasStream)) {
+        else if (kind.is<TermChanged, RoleChanged, LogTruncated>()
+                 || (kind.is<CommitAdvanced>() && !hasStream)) {
             ++found;
-            QVERIFY2(std::ranges::any_of(sheet.items, [arrival](const Item& item) { return item.arrow && item.events.last == arrival; }),
+            QVERIFY2(std::ranges::any_of(
+                         sheet.items,
+                         [arrival](const Item& item) { return item.arrow && item.events.last == arrival; }),
                      QByteArray::number(arrival));
         }
     }
@@ -191,7 +207,8 @@ private Q_SLOTS:
         int news = 0, bands = 0;
         for (std::uint64_t seed = 1; seed <= seeds(); ++seed) {
             const ShownRun run = chaos(seed);
-            const bool hasStream = std::ranges::any_of(run.run.events().classes(), [](const auto& each) { return each.label.isOfStream; });
+            const bool hasStream = std::ranges::any_of(
+                run.run.events().classes(), [](const auto& each) { return each.label.isOfStream; });
             std::mt19937_64 random(seed);
             Diagram diagram;
             for (int turn = 0; turn < 30; ++turn) {
@@ -202,7 +219,8 @@ private Q_SLOTS:
                 view.told = random() % 2 == 0 ? view.playhead : 0;
                 diagram.setHiddenNodes(turn % 5 == 4 ? std::vector{NodeId("S2")} : std::vector<NodeId>());
                 Sheet sheet = diagram.layOut(view);
-                QVERIFY2(sheet.events.contains(view.playhead), qPrintable(QStringLiteral("seed %1, turn %2").arg(seed).arg(turn)));
+                QVERIFY2(sheet.events.contains(view.playhead),
+                         qPrintable(QStringLiteral("seed %1, turn %2").arg(seed).arg(turn)));
                 const Item item = sheet.items.at(random() % sheet.items.size());
                 view.selected = item.subject;
                 if (item.messages > 0)
@@ -216,11 +234,34 @@ private Q_SLOTS:
                     if (diagram.hiddenNodes().empty())
                         checkNews(each, run, hasStream, news);
                     bands += static_cast<int>(itemsOf(each, Item::Kind::Band).size());
-                    QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1, turn %2").arg(seed).arg(turn)));
+                    QVERIFY2(!QTest::currentTestFailed(),
+                             qPrintable(QStringLiteral("seed %1, turn %2").arg(seed).arg(turn)));
                 }
             }
         }
         QVERIFY(news > 1'000 && bands > 100);
+    }
+
+    void itWorksOnRecordingsOfOtherPrograms()
+    {
+        const QDir folder(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings"));
+        const QStringList files = folder.entryList({"*.raftlog.gz"});
+        std::size_t arrows = 0;
+        for (qsizetype i = 0; i < files.size(); i += testclass::triesEverySeed() ? 1 : 12) {
+            const auto loaded = loadFile(folder.filePath(files[i]).toStdString());
+            QVERIFY(loaded);
+            const ShownRun run(loaded->store);
+            for (std::uint64_t part = 1; part <= 5; ++part) {
+                const View view = run.view(run.store->size() * part / 5);
+                const Sheet sheet = Diagram().layOut(view);
+                checkWords(sheet);
+                checkOrder(sheet, view.horizon);
+                checkCounts(sheet, run);
+                QVERIFY2(!QTest::currentTestFailed(), qPrintable(files[i]));
+                arrows += itemsOf(sheet, Item::Kind::Message).size();
+            }
+        }
+        QVERIFY(arrows > 100);
     }
 
     void turningThePagesShowsTheWholeRun()
@@ -241,7 +282,8 @@ private Q_SLOTS:
                 next = sheet.events.first;
                 diagram.showUpTo(run.view(), next - 1);
                 sheet = diagram.layOut(run.view());
-                QVERIFY2(sheet.events.contains(next - 1), qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(next)));
+                QVERIFY2(sheet.events.contains(next - 1),
+                         qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(next)));
             }
         }
     }
@@ -251,7 +293,8 @@ private Q_SLOTS:
         const ShownRun run = played(3, {appendAt(2'500ms, "S1", "set x 5")}, 2'590ms);
         const Sheet sheet = Diagram().layOut(run.view());
         const QStringList words = wordsOf(sheet);
-        for (const char* once : {"Client", "times out", "RequestVote", "leads", "set x 5", "AppendEntries", "accepted", "heartbeats"})
+        for (const char* once : {"Client", "times out", "RequestVote", "leads", "set x 5", "AppendEntries",
+                                 "accepted", "heartbeats"})
             QVERIFY2(words.count(once) == 1, qPrintable(once + words.join(" | ")));
         QCOMPARE(words.count("✓ vote"), 2);
         QCOMPARE(words.count("✓ has #1"), 2);
@@ -278,17 +321,21 @@ private Q_SLOTS:
 
     void aStreamFoldsButTheUsersOwnAppendShows()
     {
-        const ShownRun run = played(5, {{200ms, command::AppendStream{{}, "stream", 200}, {}}, appendAt(2s, "S3", "set x 5")}, 4s);
+        const ShownRun run = played(
+            5, {{200ms, command::AppendStream{{}, "stream", 20}, {}}, appendAt(2'010ms, "S3", "set x 5")}, 4s,
+            RuleSet::Production);
         const Sheet sheet = Diagram().layOut(run.view());
         const QStringList words = wordsOf(sheet);
-        QVERIFY2(words.contains("stream") && words.contains("set x 5") && words.contains("accepted"), qPrintable(words.join(" | ")));
+        QVERIFY2(words.contains("stream") && words.contains("set x 5") && words.contains("accepted"),
+                 qPrintable(words.join(" | ")));
         QCOMPARE(itemsOf(sheet, Item::Kind::Request).size(), 2U);
-        QVERIFY(itemsOf(sheet, Item::Kind::Band).back().messages > 2'000);
+        QVERIFY(itemsOf(sheet, Item::Kind::Band).back().messages > 400);
     }
 
     void whatIsSentInVainAgainAndAgainFolds()
     {
-        const ShownRun run = played(3, {{200ms, command::KillNode{NodeId("S3")}, {}}, appendAt(300ms, "S1", "set x 5")}, 20s);
+        const ShownRun run =
+            played(3, {{200ms, command::KillNode{NodeId("S3")}, {}}, appendAt(300ms, "S1", "set x 5")}, 20s);
         const Sheet sheet = Diagram().layOut(run.view());
         QVERIFY2(wordsOf(sheet).contains("crashes"), qPrintable(wordsOf(sheet).join(" | ")));
         QVERIFY(itemsOf(sheet, Item::Kind::Band).back().messages > 1'000);
@@ -296,17 +343,20 @@ private Q_SLOTS:
 
     void aRequestOrAnEntryBringsOutItsStory()
     {
-        const ShownRun run = played(3, {appendAt(1s, "S2", "set x 1"), appendAt(1'030ms, "S3", "set y 2")}, 1'200ms);
+        const ShownRun run =
+            played(3, {appendAt(1s, "S2", "set x 1"), appendAt(1'060ms, "S3", "set y 2")}, 1'200ms);
         View view = run.view();
         view.width = 2'400;
-        for (const ui::Subject& subject : {ui::Subject(ui::EventRef{run.first<Requested>()}), ui::Subject(ui::EntryRef{NodeId("S3"), Index(1)})}) {
+        for (const ui::Subject& subject : {ui::Subject(ui::EventRef{run.first<Requested>()}),
+                                           ui::Subject(ui::EntryRef{NodeId("S3"), Index(1)})}) {
             view.selected = subject;
             const Sheet sheet = Diagram().layOut(view);
             const QStringList own = wordsOf(sheet), others = wordsOf(sheet, true);
-            for (const char* word : {"set x 1", "forward", "AppendEntries", "✓ has #1", "commits", "✓ result", "accepted"})
+            for (const char* word :
+                 {"set x 1", "forward", "AppendEntries", "✓ has #1", "commits", "✓ result", "accepted"})
                 QVERIFY2(own.contains(word), word);
             for (const char* word : {"set y 2", "forward", "✓ has #2", "#2", "accepted", "RequestVote"})
-                QVERIFY2(others.contains(word), word);
+                QVERIFY2(others.contains(word), qPrintable(own.join(" | ") + " but " + others.join(" | ")));
             QVERIFY(!own.contains("set y 2") && !own.contains("✓ has #2") && !others.contains("#1"));
         }
     }
@@ -316,7 +366,9 @@ private Q_SLOTS:
         const ShownRun run = played(3, {}, 3s);
         View view = run.view(run.first<PacketDelivered>(run.store->size() / 2));
         const auto hasArrival = [&view](const Sheet& sheet) {
-            return std::ranges::any_of(sheet.items, [&view](const Item& item) { return item.arrow && item.events.last == view.playhead; });
+            return std::ranges::any_of(sheet.items, [&view](const Item& item) {
+                return item.arrow && item.events.last == view.playhead;
+            });
         };
         QVERIFY(!hasArrival(Diagram().layOut(view)));
         view.told = view.playhead;
@@ -336,23 +388,39 @@ private Q_SLOTS:
         });
         const std::uint64_t packet = std::get<PacketSent>(reply->body).id.number;
         using enum command::HandlePacket::What;
-        for (const auto& [what, word] : {std::pair(Drop, "✓ has #1, lost"), std::pair(Hold, "✓ has #1, held"), std::pair(Duplicate, "copy"), std::pair(Duplicate, "stale")}) {
-            const ShownRun run = played(3, {commands[0], {reply->t + 1ms, command::HandlePacket{packet, 0, what}, {}}}, 2s);
+        for (const auto& [what, word] : {std::pair(Drop, "✓ has #1, lost"), std::pair(Hold, "✓ has #1, held"),
+                                         std::pair(Duplicate, "copy")}) {
+            const ShownRun run =
+                played(3, {commands[0], {reply->t + 1ms, command::HandlePacket{packet, 0, what}, {}}}, 2s);
             const QStringList words = wordsOf(Diagram().layOut(run.view()));
             QVERIFY2(words.filter(word).size() == 1, qPrintable(word + words.join(" | ")));
         }
+        const ShownRun late = played(3,
+                                     {commands[0],
+                                      {reply->t + 1ms, command::HandlePacket{packet, 0, Hold}, {}},
+                                      appendAt(1'200ms, "S1", "set y 1"),
+                                      {1'500ms, command::HandlePacket{packet, 0, Release}, {}}},
+                                     2s);
+        QCOMPARE(wordsOf(Diagram().layOut(late.view())).filter("stale").size(), 1);
     }
 
     void aPartitionShowsWhereItCuts()
     {
-        const fault::Partition split{"split", {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}};
+        const fault::Partition split{
+            "split", {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}};
         const ShownRun run = played(5, {{1s, command::Inflict{split}, {}}}, 1'100ms);
         const Sheet sheet = Diagram().layOut(run.view());
         const double cut = std::midpoint(sheet.items.at(2).box.center().y, sheet.items.at(3).box.center().y);
-        const auto isCut = [](const Figure& figure) { return figure.stroke == Ink::Fault && figure.dash == Dash::Dashed; };
+        const auto isCut = [](const Figure& figure) {
+            return figure.stroke == Ink::Fault && figure.dash == Dash::Dashed;
+        };
         QCOMPARE(std::ranges::count_if(sheet.figures, isCut), 1);
         QVERIFY(std::abs(std::ranges::find_if(sheet.figures, isCut)->points.front().y - cut) < 0.1);
-        QVERIFY(std::ranges::count_if(sheet.items, [cut](const Item& item) { return item.arrow && std::abs(item.arrow->second.y - cut) < 0.1; }) >= 3);
+        QVERIFY(std::ranges::count_if(sheet.items,
+                                      [cut](const Item& item) {
+                                          return item.arrow && std::abs(item.arrow->second.y - cut) < 0.1;
+                                      })
+                >= 3);
     }
 
     void theSheetStaysWhileThePlayheadMovesOnIt()
