@@ -2418,10 +2418,6 @@
         <translation>Bild des Clusters</translation>
     </message>
     <message>
-        <source>Space-time diagram</source>
-        <translation>Raumzeit-Diagramm</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Logs</translation>
     </message>
@@ -2560,6 +2556,10 @@
     <message>
         <source>Votes</source>
         <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -3714,10 +3714,6 @@
         <translation>Zeitleiste</translation>
     </message>
     <message>
-        <source>Space-time</source>
-        <translation>Raumzeit</translation>
-    </message>
-    <message>
         <source>Task</source>
         <translation>Aufgabe</translation>
     </message>
@@ -3728,6 +3724,10 @@
     <message>
         <source>Votes</source>
         <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -3866,6 +3866,13 @@ Esc  Beenden</translation>
 The file may have been moved or changed since the import.</source>
         <translation>Zeile %1 von %2 ist nicht lesbar.
 Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>app::Stage</name>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>Schließen Sie zuerst den Vergleich.</translation>
     </message>
 </context>
 <context>
@@ -4691,10 +4698,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>There is no run yet. Start a cluster or open a recording.</source>
         <translation>Noch kein Lauf. Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung.</translation>
-    </message>
-    <message>
-        <source>Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF.</source>
-        <translation>Speichert Cluster, Raumzeit-Diagramm, Logs oder Diagramme als PNG, SVG oder PDF.</translation>
     </message>
     <message>
         <source>Export video…</source>
@@ -5874,10 +5877,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Lesezeichen</translation>
     </message>
     <message>
-        <source>Shows the space-time diagram, charts and the clients&apos; history.</source>
-        <translation>Zeigt das Raumzeit-Diagramm, Diagramme und die Historie der Clients.</translation>
-    </message>
-    <message>
         <source>Manual</source>
         <translation>Handbuch</translation>
     </message>
@@ -6114,6 +6113,58 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Why answers only about the run on the left.</source>
         <translation>„Warum“ antwortet nur zum linken Lauf.</translation>
+    </message>
+    <message>
+        <source>Saves the cluster, messages, logs, votes or charts as PNG, SVG or PDF.</source>
+        <translation>Speichert Cluster, Nachrichten, Logs, Stimmen oder Diagramme als PNG, SVG oder PDF.</translation>
+    </message>
+    <message>
+        <source>Put on the stage: %1</source>
+        <translation>Auf die Bühne holen: %1</translation>
+    </message>
+    <message>
+        <source>Put the cluster on the stage first (%1).</source>
+        <translation>Holen Sie zuerst den Cluster auf die Bühne (%1).</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Shows the cluster in the middle of the window.</source>
+        <translation>Zeigt den Cluster in der Mitte des Fensters.</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Shows the logs in the middle of the window.</source>
+        <translation>Zeigt die Logs in der Mitte des Fensters.</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Shows the votes in the middle of the window.</source>
+        <translation>Zeigt die Stimmen in der Mitte des Fensters.</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Shows the messages in the middle of the window.</source>
+        <translation>Zeigt die Nachrichten in der Mitte des Fensters.</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Bühne</translation>
+    </message>
+    <message>
+        <source>Shows the messages, charts and the clients&apos; history.</source>
+        <translation>Zeigt die Nachrichten, Diagramme und die Historie der Clients.</translation>
     </message>
 </context>
 <context>
@@ -7345,6 +7396,38 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Votes</source>
         <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Earlier messages</source>
+        <translation>Frühere Nachrichten</translation>
+    </message>
+    <message>
+        <source>Later messages</source>
+        <translation>Spätere Nachrichten</translation>
+    </message>
+    <message>
+        <source>Fold idle time again</source>
+        <translation>Ruhige Zeiten wieder einklappen</translation>
+    </message>
+    <message>
+        <source>Choose the lanes</source>
+        <translation>Spuren auswählen</translation>
+    </message>
+    <message>
+        <source>%1 cannot know what the other nodes send and receive.</source>
+        <translation>%1 kann nicht wissen, was die anderen Knoten senden und empfangen.</translation>
+    </message>
+    <message>
+        <source>This page has the messages only up to %1. For later ones, export the run from that time on.</source>
+        <translation>Diese Seite enthält die Nachrichten nur bis %1. Exportieren Sie den Lauf ab diesem Zeitpunkt, um spätere zu sehen.</translation>
+    </message>
+    <message>
+        <source>C shows the cluster, G the logs, V the votes, and M the messages.</source>
+        <translation>C zeigt den Cluster, G die Logs, V die Stimmen und M die Nachrichten.</translation>
     </message>
 </context>
 <context>
@@ -17674,6 +17757,28 @@ hat Index %1 und Term %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::LaneChooser</name>
+    <message>
+        <source>All nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>Lanes</source>
+        <translation>Spuren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Lanes (%n hidden)</source>
+        <translation>
+            <numerusform>Spuren (%n ausgeblendet)</numerusform>
+            <numerusform>Spuren (%n ausgeblendet)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the nodes that have a lane</source>
+        <translation>Knoten wählen, die eine Spur haben</translation>
+    </message>
+</context>
+<context>
     <name>ui::LatencyPlot</name>
     <message>
         <source>p50 %1 · p95 %2 · p99 %3</source>
@@ -22043,14 +22148,6 @@ Ohne sie: %2
 <context>
     <name>ui::SpaceTimePanel</name>
     <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>All nodes</source>
-        <translation>Alle Knoten</translation>
-    </message>
-    <message>
         <source>Term</source>
         <translation>Term</translation>
     </message>
@@ -22094,10 +22191,6 @@ Ohne sie: %2
         </translation>
     </message>
     <message>
-        <source>Filter messages and events by kind, node and term</source>
-        <translation>Nachrichten und Ereignisse nach Art, Knoten und Term filtern</translation>
-    </message>
-    <message>
         <source>Point at an event or message to highlight its possible causes and effects</source>
         <translation>Zeigen Sie auf ein Ereignis oder eine Nachricht, um mögliche Ursachen und Wirkungen hervorzuheben</translation>
     </message>
@@ -22108,14 +22201,6 @@ Ohne sie: %2
     <message>
         <source>Switch between a horizontal and a vertical time axis</source>
         <translation>Zwischen waagerechter und senkrechter Zeitachse wechseln</translation>
-    </message>
-    <message>
-        <source>Show a longer time range. You can also use the mouse wheel.</source>
-        <translation>Längeren Zeitraum zeigen. Das geht auch mit dem Mausrad.</translation>
-    </message>
-    <message>
-        <source>Show a shorter time range, down to microseconds</source>
-        <translation>Kürzeren Zeitraum zeigen, bis hin zu Mikrosekunden</translation>
     </message>
     <message>
         <source>Zoom to fit</source>
@@ -22144,6 +22229,38 @@ Ohne sie: %2
     <message>
         <source>Show what the lines and marks mean</source>
         <translation>Zeigt, was die Linien und Zeichen bedeuten</translation>
+    </message>
+    <message>
+        <source>Filter messages and events by kind and term</source>
+        <translation>Nachrichten und Ereignisse nach Art und Term filtern</translation>
+    </message>
+    <message>
+        <source>By steps</source>
+        <translation>Nach Schritten</translation>
+    </message>
+    <message>
+        <source>Give each step the room that its words need, and fold idle time</source>
+        <translation>Gibt jedem Schritt den Platz, den seine Beschriftung braucht, und klappt ruhige Zeiten ein</translation>
+    </message>
+    <message>
+        <source>By time</source>
+        <translation>Nach Zeit</translation>
+    </message>
+    <message>
+        <source>Draw every message to the scale of time</source>
+        <translation>Zeichnet jede Nachricht im Maßstab der Zeit</translation>
+    </message>
+    <message>
+        <source>Fold again</source>
+        <translation>Wieder einklappen</translation>
+    </message>
+    <message>
+        <source>Show more of the run</source>
+        <translation>Mehr vom Lauf zeigen</translation>
+    </message>
+    <message>
+        <source>Show less of the run, and larger</source>
+        <translation>Weniger vom Lauf zeigen, dafür größer</translation>
     </message>
 </context>
 <context>
@@ -22219,10 +22336,6 @@ ab %2</translation>
         </translation>
     </message>
     <message>
-        <source>Space-time diagram</source>
-        <translation>Raumzeit-Diagramm</translation>
-    </message>
-    <message>
         <source>%1 → %2, duplicated by the network
 %3
 Sent at %4</source>
@@ -22266,6 +22379,10 @@ Gesendet bei %4</translation>
     <message>
         <source>Nothing has happened yet. Start a cluster with %1, or open a recording with %2.</source>
         <translation>Noch ist nichts geschehen. Starten Sie mit %1 einen Cluster, oder öffnen Sie mit %2 eine Aufzeichnung.</translation>
+    </message>
+    <message>
+        <source>Messages by time</source>
+        <translation>Nachrichten nach Zeit</translation>
     </message>
 </context>
 <context>
@@ -22656,6 +22773,29 @@ Index %2</translation>
     <message>
         <source>Nothing happens in the next %1 unless you give a command.</source>
         <translation>In den nächsten %1 geschieht nichts, wenn Sie keinen Befehl geben.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::StepsView</name>
+    <message>
+        <source>Messages by steps</source>
+        <translation>Nachrichten nach Schritten</translation>
+    </message>
+    <message>
+        <source>Each node has a lane, and messages are arrows. Left and Right go to the previous or next message or event. Return unfolds a band. Page Up and Page Down turn the page. End returns to the playhead.</source>
+        <translation>Jeder Knoten hat eine Spur, und Nachrichten sind Pfeile. Links und Rechts gehen zur vorigen oder nächsten Nachricht oder zum Ereignis. Die Eingabetaste klappt ein Band auf. Bild auf und Bild ab blättern. Ende kehrt zur Abspielposition zurück.</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>Noch ist nichts geschehen.</translation>
+    </message>
+    <message>
+        <source>Choose a node under Lanes.</source>
+        <translation>Wählen Sie unter „Spuren“ einen Knoten.</translation>
+    </message>
+    <message>
+        <source>Click to unfold them.</source>
+        <translation>Ein Klick klappt sie auf.</translation>
     </message>
 </context>
 <context>
@@ -27402,6 +27542,225 @@ ab %2</translation>
     <message>
         <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
         <translation>Zeigt die Werkzeugleiste und die Wiedergabeleiste, damit Sie eigene Ideen ausprobieren können.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::sequence</name>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>appends %1 of term %2</source>
+        <translation>hängt %1 aus Term %2 an</translation>
+    </message>
+    <message>
+        <source>%1 without a message</source>
+        <translation>%1 ohne Nachricht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 with %Ln folded messages: %2</source>
+        <translation>
+            <numerusform>%1 mit %Ln eingeklappten Nachricht: %2</numerusform>
+            <numerusform>%1 mit %Ln eingeklappten Nachrichten: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded</source>
+        <translation>
+            <numerusform>%Ln weitere Nachricht ist eingeklappt</numerusform>
+            <numerusform>%Ln weitere Nachrichten sind eingeklappt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>again</source>
+        <translation>erneut</translation>
+    </message>
+    <message>
+        <source>copy</source>
+        <translation>Kopie</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>verloren</translation>
+    </message>
+    <message>
+        <source>%1; ignored: %2</source>
+        <translation>%1; ignoriert: %2</translation>
+    </message>
+    <message>
+        <source>%1; lost: %2</source>
+        <translation>%1; verloren: %2</translation>
+    </message>
+    <message>
+        <source>other lanes</source>
+        <translation>andere Spuren</translation>
+    </message>
+    <message>
+        <source>stream</source>
+        <translation>laufende Anfragen</translation>
+    </message>
+    <message>
+        <source>retries</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>heartbeats</source>
+        <translation>Heartbeats</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln messages</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>not received</source>
+        <translation>nicht erhalten</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>leads</source>
+        <translation>wird Leader</translation>
+    </message>
+    <message>
+        <source>campaigns</source>
+        <translation>kandidiert</translation>
+    </message>
+    <message>
+        <source>steps down</source>
+        <translation>tritt zurück</translation>
+    </message>
+    <message>
+        <source>unrecognized</source>
+        <translation>nicht erkannt</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>has %1</source>
+        <translation>hat %1</translation>
+    </message>
+    <message>
+        <source>old term</source>
+        <translation>alter Term</translation>
+    </message>
+    <message>
+        <source>no match</source>
+        <translation>passt nicht</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>Pre-Vote</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>Stimme</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>verweigert</translation>
+    </message>
+    <message>
+        <source>forward</source>
+        <translation>Weiterleitung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n entries</source>
+        <translation>
+            <numerusform>%n Eintrag</numerusform>
+            <numerusform>%n Einträge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>%1 lesen</translation>
+    </message>
+    <message>
+        <source>open session</source>
+        <translation>Sitzung öffnen</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>Sitzung schließen</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>angenommen</translation>
+    </message>
+    <message>
+        <source>times out</source>
+        <translation>Timeout</translation>
+    </message>
+    <message>
+        <source>commits</source>
+        <translation>committet</translation>
+    </message>
+    <message>
+        <source>overwrites %1</source>
+        <translation>überschreibt %1</translation>
+    </message>
+    <message>
+        <source>installs %1</source>
+        <translation>installiert %1</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>crashes</source>
+        <translation>stürzt ab</translation>
+    </message>
+    <message>
+        <source>starts</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation>startet neu</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>pausiert</translation>
+    </message>
+    <message>
+        <source>resumes</source>
+        <translation>läuft weiter</translation>
+    </message>
+    <message>
+        <source>violation</source>
+        <translation>Verletzung</translation>
+    </message>
+    <message>
+        <source>healed</source>
+        <translation>behoben</translation>
     </message>
 </context>
 <context>

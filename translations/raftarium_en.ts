@@ -336,6 +336,16 @@
     </message>
 </context>
 <context>
+    <name>ui::LaneChooser</name>
+    <message numerus="yes">
+        <source>Lanes (%n hidden)</source>
+        <translation>
+            <numerusform>Lanes (%n hidden)</numerusform>
+            <numerusform>Lanes (%n hidden)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::LogsView</name>
     <message numerus="yes">
         <source>%1 counts %n copies of entry %2</source>
@@ -615,6 +625,37 @@
         <translation>
             <numerusform>A leader commits an entry of its term once it has %n copy, which can be its own.</numerusform>
             <numerusform>A leader commits an entry of its term once it has %n copies, including its own.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::sequence</name>
+    <message numerus="yes">
+        <source>%1 with %Ln folded messages: %2</source>
+        <translation>
+            <numerusform>%1 with %Ln folded message: %2</numerusform>
+            <numerusform>%1 with %Ln folded messages: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded</source>
+        <translation>
+            <numerusform>%Ln more message is folded</numerusform>
+            <numerusform>%Ln more messages are folded</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln messages</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n entries</source>
+        <translation>
+            <numerusform>%n entry</numerusform>
+            <numerusform>%n entries</numerusform>
         </translation>
     </message>
 </context>

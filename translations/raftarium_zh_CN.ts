@@ -2414,10 +2414,6 @@
         <translation>集群图</translation>
     </message>
     <message>
-        <source>Space-time diagram</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>日志</translation>
     </message>
@@ -2556,6 +2552,10 @@
     <message>
         <source>Votes</source>
         <translation>投票</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
     </message>
 </context>
 <context>
@@ -3707,10 +3707,6 @@
         <translation>时间线</translation>
     </message>
     <message>
-        <source>Space-time</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
         <source>Task</source>
         <translation>任务</translation>
     </message>
@@ -3721,6 +3717,10 @@
     <message>
         <source>Votes</source>
         <translation>投票</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
     </message>
 </context>
 <context>
@@ -3859,6 +3859,13 @@ Esc  退出</translation>
 The file may have been moved or changed since the import.</source>
         <translation>无法读取 %2 的第 %1 行。
 文件可能在导入后被移动或更改。</translation>
+    </message>
+</context>
+<context>
+    <name>app::Stage</name>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>请先关闭比较。</translation>
     </message>
 </context>
 <context>
@@ -4683,10 +4690,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>There is no run yet. Start a cluster or open a recording.</source>
         <translation>还没有运行。请启动集群或打开运行记录。</translation>
-    </message>
-    <message>
-        <source>Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF.</source>
-        <translation>将集群、时空图、日志或图表保存为 PNG、SVG 或 PDF。</translation>
     </message>
     <message>
         <source>Export video…</source>
@@ -5866,10 +5869,6 @@ The file may have been moved or changed since the import.</source>
         <translation>书签</translation>
     </message>
     <message>
-        <source>Shows the space-time diagram, charts and the clients&apos; history.</source>
-        <translation>显示时空图、图表和客户端历史。</translation>
-    </message>
-    <message>
         <source>Manual</source>
         <translation>手册</translation>
     </message>
@@ -6106,6 +6105,58 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Why answers only about the run on the left.</source>
         <translation>“为什么”只回答左侧运行的问题。</translation>
+    </message>
+    <message>
+        <source>Saves the cluster, messages, logs, votes or charts as PNG, SVG or PDF.</source>
+        <translation>将集群、消息、日志、投票或图表保存为 PNG、SVG 或 PDF。</translation>
+    </message>
+    <message>
+        <source>Put on the stage: %1</source>
+        <translation>设为主视图：%1</translation>
+    </message>
+    <message>
+        <source>Put the cluster on the stage first (%1).</source>
+        <translation>请先将集群设为主视图（%1）。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Shows the cluster in the middle of the window.</source>
+        <translation>在窗口中央显示集群。</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Shows the logs in the middle of the window.</source>
+        <translation>在窗口中央显示日志。</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Shows the votes in the middle of the window.</source>
+        <translation>在窗口中央显示投票。</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Shows the messages in the middle of the window.</source>
+        <translation>在窗口中央显示消息。</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>主视图</translation>
+    </message>
+    <message>
+        <source>Shows the messages, charts and the clients&apos; history.</source>
+        <translation>显示消息、图表和客户端历史。</translation>
     </message>
 </context>
 <context>
@@ -7337,6 +7388,38 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Votes</source>
         <translation>投票</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Earlier messages</source>
+        <translation>更早的消息</translation>
+    </message>
+    <message>
+        <source>Later messages</source>
+        <translation>更晚的消息</translation>
+    </message>
+    <message>
+        <source>Fold idle time again</source>
+        <translation>重新折叠空闲时段</translation>
+    </message>
+    <message>
+        <source>Choose the lanes</source>
+        <translation>选择泳道</translation>
+    </message>
+    <message>
+        <source>%1 cannot know what the other nodes send and receive.</source>
+        <translation>%1 无法知道其他节点收发了什么。</translation>
+    </message>
+    <message>
+        <source>This page has the messages only up to %1. For later ones, export the run from that time on.</source>
+        <translation>此页面只包含 %1 之前的消息。要查看之后的消息，请从该时刻起导出这次运行。</translation>
+    </message>
+    <message>
+        <source>C shows the cluster, G the logs, V the votes, and M the messages.</source>
+        <translation>按 C 显示集群，G 显示日志，V 显示投票，M 显示消息。</translation>
     </message>
 </context>
 <context>
@@ -17634,6 +17717,27 @@ index %1 and term %2</source>
     </message>
 </context>
 <context>
+    <name>ui::LaneChooser</name>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Lanes</source>
+        <translation>泳道</translation>
+    </message>
+    <message numerus="yes">
+        <source>Lanes (%n hidden)</source>
+        <translation>
+            <numerusform>泳道（隐藏 %n 条）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the nodes that have a lane</source>
+        <translation>选择要显示泳道的节点</translation>
+    </message>
+</context>
+<context>
     <name>ui::LatencyPlot</name>
     <message>
         <source>p50 %1 · p95 %2 · p99 %3</source>
@@ -21990,14 +22094,6 @@ Without it: %2
 <context>
     <name>ui::SpaceTimePanel</name>
     <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>All nodes</source>
-        <translation>所有节点</translation>
-    </message>
-    <message>
         <source>Term</source>
         <translation>任期</translation>
     </message>
@@ -22040,10 +22136,6 @@ Without it: %2
         </translation>
     </message>
     <message>
-        <source>Filter messages and events by kind, node and term</source>
-        <translation>按类型、节点和任期筛选消息与事件</translation>
-    </message>
-    <message>
         <source>Point at an event or message to highlight its possible causes and effects</source>
         <translation>指向事件或消息，突出显示其可能的原因和影响</translation>
     </message>
@@ -22054,14 +22146,6 @@ Without it: %2
     <message>
         <source>Switch between a horizontal and a vertical time axis</source>
         <translation>在水平和垂直时间轴之间切换</translation>
-    </message>
-    <message>
-        <source>Show a longer time range. You can also use the mouse wheel.</source>
-        <translation>显示更长的时间范围。也可使用鼠标滚轮。</translation>
-    </message>
-    <message>
-        <source>Show a shorter time range, down to microseconds</source>
-        <translation>显示更短的时间范围，可细至微秒</translation>
     </message>
     <message>
         <source>Zoom to fit</source>
@@ -22090,6 +22174,38 @@ Without it: %2
     <message>
         <source>Show what the lines and marks mean</source>
         <translation>显示线条和标记的含义</translation>
+    </message>
+    <message>
+        <source>Filter messages and events by kind and term</source>
+        <translation>按类型和任期筛选消息与事件</translation>
+    </message>
+    <message>
+        <source>By steps</source>
+        <translation>按步骤</translation>
+    </message>
+    <message>
+        <source>Give each step the room that its words need, and fold idle time</source>
+        <translation>按文字所需为每一步留出空间，并折叠空闲时段</translation>
+    </message>
+    <message>
+        <source>By time</source>
+        <translation>按时间</translation>
+    </message>
+    <message>
+        <source>Draw every message to the scale of time</source>
+        <translation>按时间比例绘制每条消息</translation>
+    </message>
+    <message>
+        <source>Fold again</source>
+        <translation>重新折叠</translation>
+    </message>
+    <message>
+        <source>Show more of the run</source>
+        <translation>显示更长的一段运行</translation>
+    </message>
+    <message>
+        <source>Show less of the run, and larger</source>
+        <translation>放大显示更短的一段运行</translation>
     </message>
 </context>
 <context>
@@ -22163,10 +22279,6 @@ since %2</source>
         </translation>
     </message>
     <message>
-        <source>Space-time diagram</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
         <source>%1 → %2, duplicated by the network
 %3
 Sent at %4</source>
@@ -22210,6 +22322,10 @@ Sent at %4</source>
     <message>
         <source>Nothing has happened yet. Start a cluster with %1, or open a recording with %2.</source>
         <translation>尚未发生任何事。用 %1 启动集群，或用 %2 打开运行记录。</translation>
+    </message>
+    <message>
+        <source>Messages by time</source>
+        <translation>按时间显示的消息</translation>
     </message>
 </context>
 <context>
@@ -22597,6 +22713,29 @@ index %2</source>
     <message>
         <source>Nothing happens in the next %1 unless you give a command.</source>
         <translation>如果你不发出命令，接下来 %1 内不会发生任何事。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::StepsView</name>
+    <message>
+        <source>Messages by steps</source>
+        <translation>按步骤显示的消息</translation>
+    </message>
+    <message>
+        <source>Each node has a lane, and messages are arrows. Left and Right go to the previous or next message or event. Return unfolds a band. Page Up and Page Down turn the page. End returns to the playhead.</source>
+        <translation>每个节点一条泳道，箭头表示消息。左、右方向键转到上一个或下一个消息或事件。回车键展开折叠带。Page Up 和 Page Down 翻页。End 回到播放位置。</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>尚未发生任何事件。</translation>
+    </message>
+    <message>
+        <source>Choose a node under Lanes.</source>
+        <translation>请在“泳道”中选择一个节点。</translation>
+    </message>
+    <message>
+        <source>Click to unfold them.</source>
+        <translation>点击即可展开。</translation>
     </message>
 </context>
 <context>
@@ -27328,6 +27467,221 @@ since %2</source>
     <message>
         <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
         <translation>显示工具栏和播放栏，方便你尝试自己的想法。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::sequence</name>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>appends %1 of term %2</source>
+        <translation>追加任期 %2 的条目 %1</translation>
+    </message>
+    <message>
+        <source>%1 without a message</source>
+        <translation>%1 内没有消息</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 with %Ln folded messages: %2</source>
+        <translation>
+            <numerusform>%1，折叠了 %Ln 条消息：%2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded</source>
+        <translation>
+            <numerusform>另有 %Ln 条消息已折叠</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>again</source>
+        <translation>重发</translation>
+    </message>
+    <message>
+        <source>copy</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>被扣留</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>过时</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>%1; ignored: %2</source>
+        <translation>%1；已忽略：%2</translation>
+    </message>
+    <message>
+        <source>%1; lost: %2</source>
+        <translation>%1；已丢失：%2</translation>
+    </message>
+    <message>
+        <source>other lanes</source>
+        <translation>其他泳道</translation>
+    </message>
+    <message>
+        <source>stream</source>
+        <translation>请求流</translation>
+    </message>
+    <message>
+        <source>retries</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln messages</source>
+        <translation>
+            <numerusform>%Ln 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>not received</source>
+        <translation>未收到</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>leads</source>
+        <translation>成为领导者</translation>
+    </message>
+    <message>
+        <source>campaigns</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>steps down</source>
+        <translation>退位</translation>
+    </message>
+    <message>
+        <source>unrecognized</source>
+        <translation>无法识别</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>has %1</source>
+        <translation>已有 %1</translation>
+    </message>
+    <message>
+        <source>old term</source>
+        <translation>任期过时</translation>
+    </message>
+    <message>
+        <source>no match</source>
+        <translation>不匹配</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>forward</source>
+        <translation>转发</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n entries</source>
+        <translation>
+            <numerusform>%n 个条目</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>open session</source>
+        <translation>打开会话</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>times out</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>commits</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>overwrites %1</source>
+        <translation>覆盖 %1</translation>
+    </message>
+    <message>
+        <source>installs %1</source>
+        <translation>安装 %1</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>starts</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>resumes</source>
+        <translation>恢复运行</translation>
+    </message>
+    <message>
+        <source>violation</source>
+        <translation>违反</translation>
+    </message>
+    <message>
+        <source>healed</source>
+        <translation>已恢复</translation>
     </message>
 </context>
 <context>

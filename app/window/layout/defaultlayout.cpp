@@ -109,7 +109,8 @@ bool DefaultLayout::hasRoomForTabs(bool hasTimeline) const
 // Without a diagram above it, it depends on the window alone.
 int DefaultLayout::timelineHeight(Workspace workspace) const
 {
-    if (workspace == Workspace::Analyze || openAt(Place::Bottom, shapeFor(workspace)).size() > 1) {
+    if (workspace == Workspace::Analyze || openAt(Place::Bottom, shapeFor(workspace)).size() > 1
+        || m_context.stage.shown() == Stage::View::Messages) {
         m_branches.setMostHeight(columnHeight());
         return m_context.panels.dock("time")->widget()->sizeHint().height();
     }

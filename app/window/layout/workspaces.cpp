@@ -480,7 +480,8 @@ void Workspaces::updateTimeline()
     };
     m_timeline.setVisible(isShown);
     const bool hasDiagram = isAbove("spacetime") || isAbove("charts");
-    m_timeline.setRowsShown(m_mode == Mode::Comparing || !hasDiagram);
+    m_timeline.setRowsShown(m_mode == Mode::Comparing
+                            || (!hasDiagram && !m_context.stage.holds(QStringLiteral("spacetime"))));
     m_context.headline.setBrief(hasDiagram);
     m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }

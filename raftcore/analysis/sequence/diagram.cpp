@@ -252,6 +252,11 @@ Sheet Diagram::layOut(const View& view)
     m_last = sheet->events.last;
     m_shareOfEm = pager.shareOfEm();
     m_hasLater = sheet->hasLater;
+    m_bands.clear();
+    for (const Item& item : sheet->items) {
+        if (item.kind == Item::Kind::Band)
+            m_bands.push_back(item.events);
+    }
     return std::move(*sheet);
 }
 
@@ -294,8 +299,12 @@ void Diagram::unfold(EventRange events)
 {
     if (events.last < events.first)
         return;
-    m_unfolded.push_back(events);
     showFrom(events.first);
+    for (const EventRange band : m_bands) { // What is folded between the steps unfolds without the bands.
+        if (band != events && events.contains(band.first) && events.contains(band.last))
+            m_unfolded.push_back({std::exchange(events.first, band.last + 1), band.first - 1});
+    }
+    m_unfolded.push_back(events);
 }
 
 void Diagram::foldAll()

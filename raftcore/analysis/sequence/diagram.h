@@ -59,6 +59,7 @@ private:
     // These are as they were for the last sheet.
     std::uint64_t m_last = 0, m_playhead = 0;
     Subject m_selected;
+    std::vector<EventRange> m_bands;
     bool m_hasLater = false;
     double m_shareOfEm = 0;
 };

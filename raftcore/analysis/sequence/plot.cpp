@@ -249,9 +249,9 @@ private:
         if (packet.fate == index::PacketFate::Ignored) {
             m_view.trace.forEach(packet.endN, m_plotter.stepOf(packet.endN).last, [&](const Event& event) {
                 const auto* ignored = std::get_if<MessageIgnored>(&event.body);
-                if (ignored != nullptr && !std::holds_alternative<why::LogTooShort>(ignored->why)
-                    && !std::holds_alternative<why::TermMismatch>(ignored->why)
-                    && !std::holds_alternative<why::HigherTerm>(ignored->why))
+                if (ignored != nullptr && !std::holds_alternative<raft::why::LogTooShort>(ignored->why)
+                    && !std::holds_alternative<raft::why::TermMismatch>(ignored->why)
+                    && !std::holds_alternative<raft::why::HigherTerm>(ignored->why))
                     reason = ignored->why;
                 return ignored == nullptr;
             });
@@ -295,8 +295,8 @@ private:
         remark(arrow.isCopy(), SequenceTr::tr("copy"));
         remark(isHeld, SequenceTr::tr("held"));
         remark(ignored
-                   && (std::holds_alternative<why::StaleTerm>(*ignored)
-                       || std::holds_alternative<why::StaleReply>(*ignored)),
+                   && (std::holds_alternative<raft::why::StaleTerm>(*ignored)
+                       || std::holds_alternative<raft::why::StaleReply>(*ignored)),
                SequenceTr::tr("stale"));
         remark(arrow.end == Arrow::End::Lost, SequenceTr::tr("lost"));
         arrow.remark = measured(m_view, Text::join(remarks, ", "));

@@ -240,7 +240,7 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
                     : std::nullopt;
             },
             [&](const Stopped& stopped) -> Result {
-                const bool isOrderly = std::holds_alternative<why::Shutdown>(stopped.why);
+                const bool isOrderly = std::holds_alternative<raft::why::Shutdown>(stopped.why);
                 return ofLife(Symbol::Crash, isOrderly ? SequenceTr::tr("stops") : SequenceTr::tr("crashes"),
                               Ink::Fault);
             },

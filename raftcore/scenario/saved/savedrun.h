@@ -43,7 +43,7 @@ struct SavedRun {
     std::uint64_t event = 0; // The playhead stands right after it; 0 if it stands between events.
     double rate = 1;
     QString stage; // of stageNames; empty in a file of 0.9.0 or earlier
-    QString file; // only in a recovery copy: where the user last saved this run
+    QString file;  // only in a recovery copy: where the user last saved this run
     QByteArray
         activity; // The window's JSON object about a lesson or the like, or empty. It comes back byte for byte.
     QString remark; // The reader says here what was damaged or left out. It is empty for a whole file.

@@ -26,7 +26,7 @@
 #include "ui/packets/breakpointeditor.h"
 #include "ui/packets/packetspanel.h"
 #include "ui/spacetime/diagramlegend.h"
-#include "ui/spacetime/spacetimeview.h"
+#include "ui/spacetime/spacetimepanel.h"
 #include "ui/timeline/timelineview.h"
 #include "ui/why/whyview.h"
 
@@ -226,6 +226,7 @@ private Q_SLOTS:
     {
         QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(troubledRun(), 3s));
         m_shown->dock("spacetime").raise();
+        view<ui::SpaceTimePanel>().setScale(ui::SpaceTimePanel::Scale::Time);
         QVERIFY(view<ui::DiagramLegend>().isHidden());
         m_shown->dock("spacetime").findChild<QAbstractButton*>("key")->click();
         for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
@@ -311,6 +312,7 @@ private Q_SLOTS:
             return amounts;
         });
         QVERIFY(m_shown->run("view.dock.spacetime"));
+        view<ui::SpaceTimePanel>().setScale(ui::SpaceTimePanel::Scale::Time);
         check("study-messages", [&] {
             return Amounts{{"the diagram's share of the width",
                             m_shown->dock("spacetime").width() * 100 / m_shown->window.width(), 100},

@@ -319,6 +319,20 @@ private Q_SLOTS:
         QCOMPARE(wordsOf(diagram.layOut(run.view())), wordsOf(folded));
     }
 
+    void whatIsFoldedBetweenTheStepsUnfoldsWithoutTheBands()
+    {
+        const ShownRun run = played(3, {appendAt(2'500ms, "S1", "set x 5")}, 2'590ms);
+        Diagram diagram;
+        View view = run.view();
+        view.width = 2'400;
+        const Sheet folded = diagram.layOut(view);
+        diagram.unfold(itemsOf(folded, Item::Kind::Rest).at(0).events);
+        const Sheet open = diagram.layOut(view);
+        QCOMPARE(open.events, folded.events);
+        QVERIFY(itemsOf(open, Item::Kind::Rest).empty()
+                && itemsOf(open, Item::Kind::Band).at(0).messages > 150);
+    }
+
     void aStreamFoldsButTheUsersOwnAppendShows()
     {
         const ShownRun run = played(
