@@ -27762,6 +27762,10 @@ ab %2</translation>
         <source>healed</source>
         <translation>behoben</translation>
     </message>
+    <message>
+        <source>no answer</source>
+        <translation>keine Antwort</translation>
+    </message>
 </context>
 <context>
     <name>ui::spacetime</name>

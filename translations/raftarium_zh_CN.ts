@@ -27683,6 +27683,10 @@ since %2</source>
         <source>healed</source>
         <translation>已恢复</translation>
     </message>
+    <message>
+        <source>no answer</source>
+        <translation>无应答</translation>
+    </message>
 </context>
 <context>
     <name>ui::spacetime</name>

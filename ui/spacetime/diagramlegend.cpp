@@ -22,7 +22,7 @@ struct DiagramSymbol {
 };
 
 constexpr int symbolsInColumn = 10;
-constexpr double symbolWidth = 26, leastSymbolHeight = 13, usualSymbolHeight = 18; // at scale 1
+constexpr double symbolWidth = 26, leastSymbolHeight = 12, usualSymbolHeight = 18; // at scale 1
 using SymbolColumn = std::array<DiagramSymbol, symbolsInColumn>;
 
 std::array<SymbolColumn, 2> diagramSymbols()

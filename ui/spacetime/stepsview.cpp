@@ -110,7 +110,7 @@ sequence::View StepsView::viewOf(QSizeF size, const Theme& theme) const
             .told = m_session.toldStep().value_or(StepSpan()).first,
             .selected = m_session.selected(),
             .isPlaying = m_session.isRunning() && !m_session.isOnWay(),
-            .smallestEm = std::min(10.0, body)};
+            .smallestEm = std::round(0.85 * body)};
 }
 
 sequence::View StepsView::viewNow() const
@@ -250,7 +250,7 @@ QRect StepsView::itemRect(int item) const
 bool StepsView::isItemSelected(int item) const
 {
     const Item& own = sheet().items.at(static_cast<std::size_t>(item));
-    return m_band ? isFolded(own) && own.events.first == m_band->first
+    return m_band ? isFolded(own) && own.events == *m_band
                   : own.subject != Subject() && own.subject == m_session.selected();
 }
 
@@ -340,28 +340,31 @@ void StepsView::wheelEvent(QWheelEvent* event)
         scrollBy(-notch * stepsPerNotch);
 }
 
-// From the selection, or else from the playhead. A band takes the cursor, and waits for Return.
+// From the selection, or else from the playhead, in the order of the steps that the items lead to. A band takes the
+// cursor, and waits for Return.
 void StepsView::moveCursor(bool isForward)
 {
-    const auto isStop = [](const Item& item) {
-        return item.kind != Item::Kind::Lane && (!isFolded(item) || item.messages > 0);
-    };
-    const std::vector<Item>& items = sheet().items;
-    int item = cursorItem();
-    if (item < 0 || !isStop(items[static_cast<std::size_t>(item)])) {
-        const auto isPast = [this](const Item& each) { return each.events.first <= m_session.state().n; };
-        item =
-            static_cast<int>(std::ranges::find_if_not(items, isPast) - items.begin()) - (isForward ? 1 : 0);
+    using Stop = std::pair<std::uint64_t, int>; // an event, and an item
+    std::vector<Stop> stops;
+    for (int item = 0; item < itemCount(); ++item) {
+        const Item& each = sheet().items[static_cast<std::size_t>(item)];
+        if (each.kind != Item::Kind::Lane && (!isFolded(each) || each.messages > 0)
+            && each.events.last <= sheet().events.last)
+            stops.emplace_back(each.events.last, item);
     }
-    do
-        item += isForward ? 1 : -1;
-    while (item >= 0 && item < itemCount() && !isStop(items[static_cast<std::size_t>(item)]));
-    if (item < 0 || item >= itemCount()) {
+    std::ranges::sort(stops);
+    const auto cursor = std::ranges::find(stops, cursorItem(), &Stop::second);
+    const auto after = cursor != stops.end()
+        ? cursor + 1
+        : std::ranges::upper_bound(stops, m_session.state().n, {}, &Stop::first);
+    const auto from = cursor != stops.end() ? cursor : after;
+    if (isForward ? after == stops.end() : from == stops.begin()) {
         m_band.reset();
         m_session.select({});
         return turnPage(isForward);
     }
-    if (const Item& next = items[static_cast<std::size_t>(item)]; isFolded(next)) {
+    const int item = isForward ? after->second : (from - 1)->second;
+    if (const Item& next = sheet().items[static_cast<std::size_t>(item)]; isFolded(next)) {
         m_band = next.events;
         viewport()->update();
     } else {

@@ -240,7 +240,8 @@ void Workspaces::followStage()
     m_context.actions.refresh();
 }
 
-// The panel of the view on the stage is empty. In Learn, that view also gets the width of the usual side panels.
+// The panel of the view on the stage is empty. In Learn, that view also gets the width of the usual side panels,
+// and of a lesson's own.
 void Workspaces::displacePanels()
 {
     Q_ASSERT(m_displaced.empty());
@@ -248,8 +249,10 @@ void Workspaces::displacePanels()
     const bool getsWidth = shownWorkspace() == Workspace::Learn && stage.shown() != Stage::View::Cluster;
     for (const Panels::Panel& panel : m_context.panels.all()) {
         const QString id = panel.dock->objectName();
+        const bool isOfLesson =
+            m_wanted.hidesTheRest && id != u"time" && m_wanted.panels.value_or(QStringList()).contains(id);
         const bool isAtSide =
-            (id == u"logs" || id == u"votes" || id == u"legend") && !panel.dock->isFloating();
+            (id == u"logs" || id == u"votes" || id == u"legend" || isOfLesson) && !panel.dock->isFloating();
         if (!panel.dock->isHidden() && (stage.holds(id) || (getsWidth && isAtSide)))
             m_displaced.push_back({panel.dock, !DockTabs::isBehind(*panel.dock), panel.dock->size()});
     }
@@ -457,7 +460,7 @@ void Workspaces::updateBars()
         !m_timeline.isHidden() && m_wanted.timeline != WantedLayout::Timeline::IfThereIsRoom;
     const bool pictureNeedsRoom = m_context.stage.shown() == Stage::View::Cluster
         && shownWorkspace() != Workspace::Analyze && !m_default.hasRoomForTabs(keepsTimeline);
-    m_context.stage.setHidden(m_toolbar.isHidden() || m_mode == Mode::Comparing || pictureNeedsRoom);
+    m_context.stage.setHidden(m_mode != Mode::Usual || m_isToolbarWithheld || pictureNeedsRoom);
     m_window.statusBar()->setHidden(isPresenting || m_lessonLeads);
 }
 

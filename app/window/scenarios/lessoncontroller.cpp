@@ -543,14 +543,13 @@ void LessonController::arrangeStage()
 
 void LessonController::arrangePresenter()
 {
-    const bool fillsScreen = m_context.stage.shown() != Stage::View::Cluster;
+    if (m_context.stage.shown() != Stage::View::Cluster) // It fills the screen.
+        return m_presenter->setPanels({});
     const QStringList usual{QStringLiteral("logs"), QStringLiteral("time")};
     std::vector<QDockWidget*> wanted;
     for (const QString& id : m_context.document.activity().wantedLayout().panels.value_or(usual)) {
         // Logs and Votes share one place.
         const bool isSideView = id == u"logs" || id == u"votes";
-        if (fillsScreen && (isSideView || id == u"legend" || id == u"time" || m_context.stage.holds(id)))
-            continue;
         const bool showsVotes = isSideView && m_context.document.activity().wantedView() == u"votes";
         QDockWidget* dock = m_context.panels.dock(showsVotes       ? QStringLiteral("votes")
                                                       : isSideView ? QStringLiteral("logs")

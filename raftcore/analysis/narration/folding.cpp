@@ -49,8 +49,10 @@ Fold Folding::ofEnd(const index::Packet& packet, std::optional<LossCause> loss)
     Link& link = linkOf(packet.from, packet.to);
     const bool isCut = loss == LossCause::Cut || loss == LossCause::CutInFlight;
     const bool wasCut = std::exchange(link.isCut, isCut);
-    if (!loss)
+    if (!loss) {
         link.term = packet.term;
+        m_arrived = packet;
+    }
     if (const auto sent = m_inFlight.extract(packet.packet()); !sent.empty()) {
         link.isGistLost = loss.has_value();
         return !loss || loss == LossCause::ByHand ? Fold::News : sent.mapped();
@@ -59,6 +61,17 @@ Fold Folding::ofEnd(const index::Packet& packet, std::optional<LossCause> loss)
         return Fold::News;
     return packet.category == static_cast<std::uint8_t>(Category::Heartbeats) ? Fold::Heartbeat
                                                                               : Fold::Stream;
+}
+
+// The reply to a heartbeat is news if it tells the leader of entries that it did not know the follower to have.
+Fold Folding::ofProgress(const ProgressChanged& progress, bool isOfStream)
+{
+    if (!m_arrived || m_arrived->kind != MessageKind::EntriesAccepted)
+        return Fold::Never;
+    const std::pair match(m_arrived->term, progress.match);
+    const bool hasGrown = std::exchange(linkOf(m_arrived->from, m_arrived->to).match, match) < match;
+    const bool isRoutine = m_arrived->category == static_cast<std::uint8_t>(Category::Heartbeats);
+    return isRoutine && hasGrown && !progress.match.isZero() && !isOfStream ? Fold::News : Fold::Never;
 }
 
 // The network holds or copies a packet.
@@ -94,6 +107,7 @@ Fold Folding::of(const Event& event, const index::Packet* packet, bool isOfStrea
     if (step == StepPart::First) {
         m_isByHand = std::holds_alternative<CommandGiven>(event.body);
         m_hasOccasion = false;
+        m_arrived.reset();
     }
     if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
         if (scene::isRoutine(sent->msg) && !m_hasOccasion)
@@ -107,6 +121,8 @@ Fold Folding::of(const Event& event, const index::Packet* packet, bool isOfStrea
         const Fold fold = ofHandling(copied->id);
         return fold == Fold::News ? m_inFlight[copied->copy] = fold : fold;
     }
+    if (const auto* progress = std::get_if<ProgressChanged>(&event.body))
+        return ofProgress(*progress, isOfStream);
     if (packet == nullptr)
         return ofNode(event, isOfStream);
     const auto* lost = std::get_if<PacketLost>(&event.body);

@@ -27,7 +27,7 @@ inline Fold foldOf(const raft::index::Label& label)
 class Folding {
 public:
     // It must see the events in their order. `packet` is the one that the event ends or copies, if it is known.
-    // `isOfStream` is about the message, if the event sends one.
+    // `isOfStream` is about the message, if the event sends one. For a follower's progress, it is whether a stream runs.
     Fold of(const raft::trace::Event& event, const raft::index::Packet* packet, bool isOfStream,
             raft::trace::StepPart step, const raft::index::Timeline& timeline);
 
@@ -36,18 +36,21 @@ private:
         // The kind, term and last index of the last message other than routine, and whether it was lost.
         std::tuple<raft::MessageKind, raft::Term, raft::Index> gist{};
         bool isGistLost = false;
-        bool isCut = false;     // It has lost its last packet to a cut.
-        std::uint32_t term = 0; // of the last packet that arrived
+        bool isCut = false;                            // It has lost its last packet to a cut.
+        std::uint32_t term = 0;                        // of the last packet that arrived
+        std::pair<std::uint32_t, raft::Index> match{}; // that its replies have told a leader, with that term
     };
 
     Link& linkOf(std::size_t from, std::size_t to);
     Fold ofSending(const raft::trace::PacketSent& sent, std::size_t from, std::size_t to, bool isOfStream);
     Fold ofEnd(const raft::index::Packet& packet, std::optional<raft::LossCause> loss);
+    Fold ofProgress(const raft::ProgressChanged& progress, bool isOfStream);
     Fold ofHandling(raft::PacketId id) const;
     Fold ofNode(const raft::trace::Event& event, bool isOfStream);
 
     std::vector<std::vector<Link>> m_links;
     std::unordered_map<raft::PacketId, Fold> m_inFlight; // only news and retries
+    std::optional<raft::index::Packet> m_arrived;        // in this step
     bool m_isByHand = false;                             // The step began with a command.
     bool m_hasOccasion =
         false; // The step has elected a leader or taken a request, so its heartbeats are news.

@@ -187,12 +187,12 @@ public:
         return std::holds_alternative<raft::EntriesRejected>(sent.msg) && isRunning();
     }
 
-private:
     bool isRunning() const
     {
         return std::ranges::any_of(m_clients, [](const auto& client) { return client.second; });
     }
 
+private:
     static bool isMishap(const Event& event)
     {
         if (const auto* lost = std::get_if<PacketLost>(&event.body))
@@ -277,8 +277,9 @@ public:
             m_elections.includes(event, static_cast<Category>(note.label.category), timeline)
             && !note.label.commitsOwnEntry;
         const auto* sent = std::get_if<PacketSent>(&event.body);
-        const bool isOfStream =
-            sent != nullptr ? m_stream.includes(event.node, *sent) : note.label.isOfStream;
+        const bool isOfStream = sent != nullptr                         ? m_stream.includes(event.node, *sent)
+            : std::holds_alternative<raft::ProgressChanged>(event.body) ? m_stream.isRunning()
+                                                                        : note.label.isOfStream;
         note.label.fold =
             static_cast<std::uint8_t>(m_folding.of(event, packet, isOfStream, note.label.step, timeline));
         if (const std::uint64_t action = m_actions.actionOf(event, note.label, timeline)) {

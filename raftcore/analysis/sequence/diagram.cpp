@@ -65,8 +65,11 @@ public:
 private:
     static std::vector<EventRange> withFocus(const View& view, std::vector<EventRange> unfolded)
     {
-        if (const auto step = view.told != 0 ? RunSteps(view.run).at(view.told) : std::nullopt)
-            unfolded.push_back({step->first, step->last});
+        // Of an arrival, the message is enough. Its routine reply would move the next band.
+        if (const auto step = view.told != 0 ? RunSteps(view.run).at(view.told) : std::nullopt) {
+            const bool isArrival = view.run.events().classOf(step->first).is<raft::trace::PacketDelivered>();
+            unfolded.push_back({step->first, isArrival ? step->first : step->last});
+        }
         if (const std::uint64_t event = eventOfSelection(view); event != 0)
             unfolded.push_back({event, event});
         return unfolded;
@@ -129,8 +132,8 @@ private:
             return m_plot.events.first;
         const auto followsBand = [this](std::size_t cut) { return cut > 0 && isBand(cut - 1); };
         const auto storyBefore = [&](auto cut) {
-            while (cut != m_cuts.begin() && !followsBand(*--cut)) { }
-            return cut;
+            const auto found = std::find_if(std::reverse_iterator(cut), m_cuts.rend(), followsBand);
+            return found == m_cuts.rend() ? m_cuts.begin() : found.base() - 1;
         };
         // The type is the largest in which the last two stories fit, or else the last one, or else the smallest.
         const auto fitsInSomeType = [&](auto story) {
@@ -158,15 +161,22 @@ private:
     Sheet finish(std::vector<std::size_t>::iterator least)
     {
         const auto shortest = std::max(least, cutAfter(m_plot.events.first));
-        const auto tooLong =
-            std::partition_point(shortest + 1, m_cuts.end(), [this](std::size_t cut) { return fits(cut); });
+        // The next sheet begins its search where this one ends, and must find nothing more.
+        auto tooLong = shortest + 1;
+        for (auto known = shortest; known != tooLong;) {
+            known = tooLong;
+            tooLong =
+                std::partition_point(known, m_cuts.end(), [this](std::size_t cut) { return fits(cut); });
+        }
         std::size_t end = *(tooLong - 1);
         if (end > *shortest && end < m_plot.beats.size()
             && m_plot.beats[end].event == m_plot.beats[end - 1].event)
             end = *(tooLong - 2); // A band without events belongs to the step after it.
         double slack = 1;
-        for (double more = largestSlack / 2; more > 0.05; more /= 2)
+        for (int halvings = 1; halvings <= 7; ++halvings) {
+            const double more = std::ldexp(largestSlack, -halvings);
             slack += fits(end, slack + more) ? more : 0;
+        }
 
         Grid grid = m_grid;
         grid.right = INFINITY; // One step may be wider than a very narrow sheet, which then grows.

@@ -265,7 +265,8 @@ private:
         const double y = m_grid.yOf(beat.lane);
         const Box symbol{placed.x, y - symbolHeight / 2, placed.x + placed.width, y + symbolHeight / 2};
         const Text what = note.symbol == Symbol::Entry
-            ? SequenceTr::tr("appends %1 of term %2").arg(note.inside.text, text::of(note.term))
+            ? SequenceTr::tr("appends %1 of term %2")
+                  .arg(indexRange(note.first, note.last), text::of(note.term))
             : note.above.text + (note.above.isEmpty() || note.inside.isEmpty() ? "" : " ") + note.inside.text;
         // A cell stands for all its entries, so a click on it goes to the end of its step.
         begin(Item{.events = {beat.event,
@@ -330,10 +331,10 @@ private:
                        .description = incident->words.text,
                        .box = placed.label->box},
                   false);
-            addLine(Lanes, {{placed.x, placed.label->box.bottom}, {placed.x, m_grid.timesY() - lineHeight}},
+            addLine(Lanes, {{placed.x, placed.label->box.top}, {placed.x, m_grid.timesY() - lineHeight}},
                     incident->ink, incident->ink == Ink::Alarm ? boldLine : thinLine,
                     incident->ink == Ink::Alarm ? Dash::Solid : Dash::Dotted);
-            addWords(incident->words, placed.label->box, incident->ink);
+            addLabel(*placed.label, incident->ink);
         }
     }
 
@@ -381,7 +382,11 @@ private:
         else if (placed.hasTip)
             end = drawHead(placed, ink, arrow.end == Arrow::End::Ignored, isSelected ? 0.85 : 0.65);
         else
-            add(Arrows, {.form = Form::Box, .box = Box::around(end, 0.4, 0.4), .radius = 0.2, .fill = ink});
+            add(Arrows,
+                {.form = Form::Box,
+                 .box = Box::around(end, dotSize, dotSize),
+                 .radius = dotSize / 2,
+                 .fill = ink});
         addLine(Arrows, {placed.tail, end}, ink, width,
                 arrow.isHeld         ? Dash::Dotted
                     : arrow.isCopy() ? Dash::Dashed

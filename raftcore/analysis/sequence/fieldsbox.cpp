@@ -39,7 +39,9 @@ FieldsBox fieldsBoxOf(const View& view, const Grid& grid, const Arrow& arrow, co
                       std::span<const PlacedArrow> arrows, std::span<const Box> taken)
 {
     const TextList fields = fieldsOfMessage(*arrow.message);
-    std::vector<Words> lines{measured(view, arrow.name.text, Type::Strong)};
+    const bool isSilentlyLost = arrow.isLost() && arrow.end != Arrow::End::Lost; // Its name does not say so.
+    std::vector<Words> lines{measured(
+        view, arrow.name.text + (isSilentlyLost ? ", " + SequenceTr::tr("lost") : Text()), Type::Strong)};
     for (const Text& line : fields)
         lines.push_back(measured(view, line, Type::Small));
     const double width = std::ranges::max(lines, {}, &Words::width).width + 2 * padding;
@@ -62,6 +64,8 @@ FieldsBox fieldsBoxOf(const View& view, const Grid& grid, const Arrow& arrow, co
             for (const PlacedArrow& other : arrows) {
                 if (crosses(other.tail, other.tip, box))
                     cost += &other == &placed ? costOfOwnArrow : costOfArrow;
+                if (Box::around(other.tip, 1, 1).overlaps(box))
+                    cost += 2 * costOfArrow;
             }
             if (cost < least) {
                 least = cost;

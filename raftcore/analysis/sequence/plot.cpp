@@ -113,6 +113,7 @@ public:
         }
         for (const auto& [position, isHeld] : m_packets)
             addMessage(m_run.packets()[position], isHeld);
+        nameCells();
         orderArrows();
         nameBroadcasts();
         std::ranges::stable_sort(m_plot.beats, {}, &Beat::event);
@@ -127,14 +128,13 @@ private:
         m_step = step.first;
         m_hasTimedOut = false;
         m_cause.reset();
-        const auto shown = [this] { return m_plot.beats.size() + m_plot.arrows.size() + m_packets.size(); };
-        const std::size_t before = shown();
+        m_hasNews = false;
         m_view.trace.forEach(std::max(step.first, m_plot.events.first),
                              std::min(step.last, m_plot.events.last), [this](const Event& event) {
                                  readEvent(event);
                                  return true;
                              });
-        if (m_cause && shown() > before) // It has changed something.
+        if (m_cause && m_hasNews) // It has changed something.
             m_packets.try_emplace(*m_cause, false);
     }
 
@@ -142,7 +142,10 @@ private:
     {
         const EventClass& kind = m_run.events().classOf(event.n);
         const Fold fold = foldOf(kind.label);
-        const bool isShown = fold == Fold::News || (fold != Fold::Never && m_plotter.isUnfolded(event.n));
+        m_hasNews = m_hasNews || fold == Fold::News;
+        // A retry in a step that is shown may be the reply to its message, which must not seem unanswered.
+        const bool isShown = fold == Fold::News || fold == Fold::Retry
+            || (fold != Fold::Never && m_plotter.isUnfolded(event.n));
         if (kind.is<PacketSent, PacketDelivered, PacketLost, PacketDuplicated, PacketDue>())
             return readPacket(event, isShown);
         if (const auto incident = isShown ? incidentOf(m_view, event) : std::nullopt)
@@ -150,8 +153,8 @@ private:
         const std::optional<std::size_t> lane = m_plotter.laneOf(kind.row);
         if (!lane)
             return;
-        if (isShown && kind.is<Requested, Responded>())
-            return addClientArrow(event, *lane);
+        if (kind.is<Requested, Responded>())
+            return isShown ? addClientArrow(event, *lane) : void();
         // A step that is shown has all its changes, also those of a stream.
         if (std::optional<Note> note = noteOn(m_view, event, m_hasTimedOut))
             addNote(event, *lane, std::move(*note));
@@ -209,14 +212,33 @@ private:
             && cell->term == note.term && cell->last.next() == note.first) {
             cell->last = note.last;
             cell->entries.push_back(note.entries.front());
-            cell->inside = measured(m_view, indexRange(cell->first, cell->last), Type::Small);
             return;
         }
         m_plot.beats.push_back({event.n, m_step, event.t, lane, std::move(note)});
     }
 
+    // A cell says if entries before it are folded, and names its term if that is older than its node's.
+    void nameCells()
+    {
+        std::vector<std::optional<Index>> lastIndexes(m_plot.lanes.size());
+        for (Beat& beat : m_plot.beats) {
+            auto* cell = std::get_if<Note>(&beat.what);
+            if (cell == nullptr || cell->symbol != Symbol::Entry)
+                continue;
+            const std::optional<Index> last = std::exchange(lastIndexes[beat.lane], cell->last);
+            Text words =
+                (last && last->next() < cell->first ? "… " : "") + indexRange(cell->first, cell->last);
+            const Term own = m_run.timeline().termAfter(m_run.events().classOf(beat.event).row, beat.event);
+            if (!cell->term.isZero() && cell->term != own)
+                words += ", " + SequenceTr::tr("term %1").arg(text::of(cell->term));
+            cell->inside = measured(m_view, words, Type::Small);
+        }
+    }
+
     void addClientArrow(const Event& event, std::size_t lane)
     {
+        if (std::optional<Note> unanswered = noteOn(m_view, event, false))
+            return addNote(event, 0, std::move(*unanswered));
         Arrow arrow{.sent = event.n, .ended = event.n, .sendingStep = m_step, .endingStep = m_step};
         if (const auto* request = std::get_if<Requested>(&event.body)) {
             arrow.to = lane;
@@ -291,7 +313,7 @@ private:
             if (holds)
                 remarks.push_back(words);
         };
-        remark(isSentAgain(arrow) || (arrow.message && isResent(*arrow.message)), SequenceTr::tr("again"));
+
         remark(arrow.isCopy(), SequenceTr::tr("copy"));
         remark(isHeld, SequenceTr::tr("held"));
         remark(ignored
@@ -302,6 +324,8 @@ private:
         arrow.remark = measured(m_view, Text::join(remarks, ", "));
         arrow.name.text = arrow.message ? nameOfMessage(*arrow.message, m_run.knows(Known::Reasons))
                                         : Narrator::messageName(packet.kind);
+        if (isSentAgain(arrow) || (arrow.message && isResent(*arrow.message)))
+            arrow.name.text += ", " + SequenceTr::tr("again");
         arrow.ink = arrow.message ? inkOfMessage(*arrow.message) : Ink::Text;
         arrow.description =
             routeOf(arrow, arrow.message ? Narrator::message(*arrow.message) : arrow.name.text);
@@ -466,8 +490,8 @@ private:
     Plot m_plot;
     std::map<std::uint32_t, bool> m_packets; // that are drawn, and whether each was held
     std::uint64_t m_step = 0;
-    bool m_hasTimedOut = false;           // in this step
-    std::optional<std::uint32_t> m_cause; // the routine packet whose arrival began this step
+    bool m_hasTimedOut = false, m_hasNews = false; // in this step
+    std::optional<std::uint32_t> m_cause;          // the routine packet whose arrival began this step
 };
 
 Plotter::Plotter(const View& view, std::span<const NodeId> hidden, std::vector<EventRange> unfolded)
@@ -566,6 +590,7 @@ std::uint64_t Plotter::stepsBefore(std::uint64_t event, std::size_t steps) const
 
 std::uint64_t Plotter::stepsAfter(std::uint64_t event, std::size_t steps) const
 {
+    const std::uint64_t next = event + 1; // One step can have events on hidden lanes and on others.
     for (std::size_t skipped = 0; steps > 0 && skipped < maxSkippedSteps;) {
         const bool isDrawn = isOnLanes(event);
         event = shownAfter(isDrawn ? stepOf(event).last : event);
@@ -573,7 +598,7 @@ std::uint64_t Plotter::stepsAfter(std::uint64_t event, std::size_t steps) const
             return m_view.horizon + 1;
         isOnLanes(event) ? --steps : ++skipped;
     }
-    return stepOf(event).first;
+    return std::max(next, stepOf(event).first);
 }
 
 Plot Plotter::plot(EventRange events) const

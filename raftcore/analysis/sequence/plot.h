@@ -68,6 +68,8 @@ struct Note { // of what happened at a node
     bool changesLane = false;    // It is another term or role from here on.
     raft::Index first{}, last{}; // the entries that it appends or commits
     raft::Entries entries{};     // that it appends
+    std::string client{};        // who gets no answer, and to which request
+    std::uint64_t serial = 0;
 };
 struct Incident { // A fault begins or ends, or a property is violated.
     Words words{};

@@ -64,6 +64,14 @@ std::vector<Point> placesAround(Point symbol, const Words& words)
     return places;
 }
 
+// The cross of a lost arrow, or the dot of one that has not ended.
+std::optional<Box> markOf(const PlacedArrow& placed, const Arrow& arrow)
+{
+    const double size = placed.hasTip ? crossSize : dotSize;
+    return placed.hasTip && !arrow.isLost() ? std::nullopt
+                                            : std::optional(Box::around(placed.tip, size, size));
+}
+
 double middleOf(const PlacedBeat& note)
 {
     return note.x + std::max(note.width, symbolHeight) / 2;
@@ -158,8 +166,8 @@ private:
     PlacedBeat add(const Incident& incident, const Beat& /*beat*/)
     {
         for (;; m_x += nudge) {
-            if (const auto label =
-                    tryWords(incident.words, {{m_x + incident.words.width / 2, m_grid.incidentsY()}}))
+            const Point first{m_x + incident.words.width / 2 + 2 * labelMargin, m_grid.incidentsY()};
+            if (const auto label = tryWords(incident.words, {first, {first.x, first.y + lineHeight + 0.01}}))
                 return {m_x, 0, label};
         }
     }
@@ -192,23 +200,27 @@ private:
         return m_grid.yOf(arrow.to) - direction * (end == nullptr || arrow.isLost() ? away : barHeight * 0.7);
     }
 
-    // The words of a lost arrow stand after its cross, and those of any other on it.
-    bool tryLabel(PlacedArrow& placed, const Words& words, bool hasCross)
+    // The words of an arrow stand on it, or else after its cross or dot. Those of a lost one prefer the cross.
+    bool tryLabel(PlacedArrow& placed, const Words& words)
     {
-        const Box cross = Box::around(placed.tip, crossSize, crossSize);
-        const bool isOnLane = std::abs(placed.tip.y - m_grid.yOf(m_plot.arrows[placed.arrow].to)) < barHeight;
-        if (hasCross && !isFree(cross))
+        const Arrow& arrow = m_plot.arrows[placed.arrow];
+        const std::optional<Box> mark = markOf(placed, arrow);
+        if (mark && !isFree(*mark))
             return false;
-        const std::vector<Point> places = hasCross && !isOnLane
-            ? std::vector<Point>{{cross.right + labelMargin + words.width / 2 + 0.01, placed.tip.y}}
-            : placesOn(placed, m_grid);
+        const bool endsBetweenLanes = mark && (!placed.hasTip || arrow.end != Arrow::End::ReceiverDown);
+        std::vector<Point> places =
+            endsBetweenLanes && placed.hasTip ? std::vector<Point>() : placesOn(placed, m_grid);
+        if (endsBetweenLanes) {
+            std::erase_if(places, [&](Point each) { return boxOf(words, each).overlaps(*mark); });
+            places.push_back({mark->right + labelMargin + words.width / 2 + 0.01, placed.tip.y});
+        }
         if (!words.isEmpty()) {
             placed.label = tryWords(words, places);
             if (!placed.label)
                 return false;
         }
-        if (hasCross)
-            take(cross);
+        if (mark)
+            take(*mark);
         return true;
     }
 
@@ -233,7 +245,7 @@ private:
         if (reachesLane)
             m_x = std::max(m_x, m_laneFree[arrow.to] + (hasCross ? crossSize / 2 : 0));
         placed.tip.x = m_x;
-        while (!tryLabel(placed, words, hasCross))
+        while (!tryLabel(placed, words))
             placed.tip.x = m_x += nudge;
         if (reachesLane)
             m_laneFree[arrow.to] = m_x + (hasCross ? crossSize / 2 : 0.15);
@@ -330,8 +342,8 @@ void untangle(const Plot& plot, const Grid& grid, Spacing& spacing)
             labels.push_back(&beat.label->box);
     }
     for (const PlacedArrow& arrow : spacing.arrows) {
-        if (arrow.hasTip && plot.arrows[arrow.arrow].isLost())
-            fixed.push_back(Box::around(arrow.tip, crossSize, crossSize));
+        if (const std::optional<Box> mark = markOf(arrow, plot.arrows[arrow.arrow]))
+            fixed.push_back(*mark);
         if (arrow.label)
             labels.push_back(&arrow.label->box);
     }

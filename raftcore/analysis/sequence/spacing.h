@@ -11,7 +11,7 @@ inline constexpr double symbolHeight = 1.3;
 inline constexpr double barHeight = 0.56;  // of a lane
 inline constexpr double stepGap = 0.4;     // from one step to the next, at least
 inline constexpr double labelMargin = 0.2; // to the left and right of words
-inline constexpr double crossSize = 0.75;
+inline constexpr double crossSize = 0.75, dotSize = 0.4;
 
 // Where the lanes and the rows above and below them are.
 struct Grid {
@@ -27,7 +27,10 @@ struct Grid {
 
     [[nodiscard]] static double heightFor(std::size_t lanes);
     [[nodiscard]] double yOf(std::size_t lane) const { return top + pitch * static_cast<double>(lane); }
-    [[nodiscard]] double incidentsY() const { return top - (symbolHeight + lineHeight) / 2 - lineHeight; }
+    [[nodiscard]] double incidentsY() const
+    {
+        return top - (symbolHeight + lineHeight) / 2 - lineHeight - 0.02;
+    }
     [[nodiscard]] double timesY() const { return yOf(lanes - 1) + symbolHeight / 2 + 1.5 * lineHeight; }
     [[nodiscard]] double restY() const { return timesY() + lineHeight + 0.1; }
 };

@@ -69,7 +69,7 @@ public:
         for (std::size_t i = 0; i < m_plot.beats.size(); ++i) {
             const auto* note = m_plot.beats[i].as<Note>();
             m_story.beats[i] = note != nullptr && isOfStory(*note);
-            if (m_story.beats[i])
+            if (m_story.beats[i] && note->client.empty())
                 m_steps.insert(m_plot.beats[i].step);
         }
         for (std::size_t i = 0; i < m_plot.arrows.size(); ++i)
@@ -114,7 +114,7 @@ private:
     [[nodiscard]] bool isOfStory(const Note& note) const
     {
         if (note.symbol != Symbol::Commit)
-            return hasOwnEntry(note.first, note.entries);
+            return hasOwnEntry(note.first, note.entries) || isOwn(note.client, note.serial, note.serial);
         return std::ranges::any_of(m_entries, [&](const std::pair<Index, Term>& entry) {
             const auto replaces = [&entry](const Beat& beat) {
                 const auto* other = beat.as<Note>();

@@ -13,16 +13,10 @@ using namespace raft::trace;
 namespace {
 
 constexpr std::size_t maxCommandChars = 16; // Longer ones would take the room of several steps.
-constexpr std::size_t maxIncidentChars = 48;
 
 Text yes(const Text& words)
 {
     return "✓ " + words;
-}
-
-Text no(const Text& words)
-{
-    return "✗ " + words;
 }
 
 Text fieldList(std::initializer_list<std::pair<const char*, Text>> fields)
@@ -48,7 +42,7 @@ Text nameOfResult(const ForwardResult& result)
         return SequenceTr::tr("not received");
     if (result.unknown)
         return SequenceTr::tr("unknown");
-    return result.ok ? yes(SequenceTr::tr("result")) : no(SequenceTr::tr("rejected"));
+    return result.ok ? yes(SequenceTr::tr("result")) : SequenceTr::tr("rejected");
 }
 
 std::optional<Note> noteOnRole(const View& view, const RoleChanged& role, bool hasTimedOut)
@@ -90,21 +84,21 @@ Text nameOfMessage(const Message& message, bool knowsReasons)
     if (unrecognizedText(message) != nullptr)
         return SequenceTr::tr("unrecognized");
     if (const auto* accepted = std::get_if<EntriesAccepted>(&message)) {
-        return yes(scene::isRoutine(message)
+        return yes(accepted->matchIndex.isZero()
                        ? SequenceTr::tr("ok")
                        : SequenceTr::tr("has %1").arg(indexRange(accepted->matchIndex, {})));
     }
     if (const auto* rejected = std::get_if<EntriesRejected>(&message)) {
         if (!knowsReasons)
-            return no(SequenceTr::tr("rejected"));
-        return no(rejected->conflictIndex.isZero() ? SequenceTr::tr("old term") : SequenceTr::tr("no match"));
+            return SequenceTr::tr("rejected");
+        return rejected->conflictIndex.isZero() ? SequenceTr::tr("old term") : SequenceTr::tr("no match");
     }
     if (const auto* result = std::get_if<ForwardResult>(&message))
         return nameOfResult(*result);
     if (const auto* vote = std::get_if<VoteAccepted>(&message))
         return yes(vote->pre ? SequenceTr::tr("pre-vote") : SequenceTr::tr("vote"));
-    if (std::holds_alternative<VoteRejected>(message))
-        return no(SequenceTr::tr("denied"));
+    if (kindOf(message) == MessageKind::VoteRejected)
+        return SequenceTr::tr("denied");
     return std::holds_alternative<Forward>(message) ? SequenceTr::tr("forward")
                                                     : Narrator::messageName(kindOf(message));
 }
@@ -182,7 +176,7 @@ Text nameOfRequest(const Requested& request)
 Text nameOfReply(const Responded& reply)
 {
     if (reply.outcome != Outcome::Ok)
-        return reply.outcome == Outcome::Refused ? SequenceTr::tr("rejected") : SequenceTr::tr("unknown");
+        return SequenceTr::tr("rejected");
     return reply.mode && !reply.result.empty() ? "= " + text::plain(reply.result, maxCommandChars)
                                                : SequenceTr::tr("accepted");
 }
@@ -211,7 +205,7 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
             },
             [&](const EntryAppended& appended) -> Result {
                 return Note{.symbol = Symbol::Entry,
-                            .inside = inside(indexRange(appended.index, {})),
+
                             .term = appended.entry->term,
                             .first = appended.index,
                             .last = appended.index,
@@ -252,6 +246,15 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
                                     isFirst ? SequenceTr::tr("starts") : SequenceTr::tr("restarts"),
                                     Ink::Text));
             },
+            [&](const Responded& reply) -> Result {
+                return reply.outcome == Outcome::Unknown
+                    ? Result(Note{.symbol = Symbol::Dot,
+                                  .above = measured(view, SequenceTr::tr("no answer")),
+                                  .ink = Ink::Fault,
+                                  .client = reply.client,
+                                  .serial = reply.serial})
+                    : std::nullopt;
+            },
             [&](const Paused&) -> Result {
                 return ofLife(Symbol::Dot, SequenceTr::tr("paused"), Ink::Fault);
             },
@@ -277,7 +280,11 @@ std::optional<Incident> incidentOf(const View& view, const Event& event)
         return std::nullopt;
     if (began == nullptr)
         return Incident{measured(view, SequenceTr::tr("healed"), Type::Small), Ink::Muted};
-    return Incident{measured(view, text::plain(Narrator::fault(*what), maxIncidentChars), Type::Small)};
+    // A partition of many nodes has a long name, which may take half of the sheet.
+    const auto maxChars = static_cast<std::size_t>(view.width / view.em);
+    return Incident{
+        measured(view, text::plain(Narrator::fault(*what), std::max<std::size_t>(maxChars, maxCommandChars)),
+                 Type::Small)};
 }
 
 } // namespace ui::sequence

@@ -129,7 +129,9 @@ private Q_SLOTS:
         world.session.seekEvent(1);
         std::set<std::uint64_t> requests;
         for (int press = 0; press < 1'000 && requests.size() < 40; ++press) {
+            const std::uint64_t before = world.session.state().n;
             QTest::keyClick(&world.view, Qt::Key_Right);
+            QVERIFY(world.session.state().n >= before);
             for (const Item& item : world.view.sheet().items) {
                 if (item.kind == Item::Kind::Request && item.subject == world.session.selected())
                     requests.insert(item.events.first);

@@ -324,7 +324,7 @@ private Q_SLOTS:
     {
         QVERIFY(choose("votes") && openLesson());
         QCOMPARE(inMiddle(), "cluster");
-        QVERIFY(!tabs().isVisible());
+        QVERIFY(tabs().isVisible());
         teller().playToNext();
         QTRY_COMPARE(inMiddle(), "messages");
         QCOMPARE(teller().position().caption, 0); // It is still on the way.

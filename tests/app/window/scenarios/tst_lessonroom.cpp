@@ -97,7 +97,7 @@ class LessonRoomTest : public QObject {
         if (!caption.question)
             return problems;
         for (const ui::picture::SideShape& side : room.picture.shownPicture().sides) {
-            if (side.hasMajority.has_value())
+            if (side.hasMajority.has_value() && room.picture.isVisible()) // A hidden picture is an old one.
                 problems << "a side has the color of a majority or a minority during a question";
         }
         const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();

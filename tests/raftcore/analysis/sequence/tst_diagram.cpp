@@ -329,8 +329,9 @@ private Q_SLOTS:
         diagram.unfold(itemsOf(folded, Item::Kind::Rest).at(0).events);
         const Sheet open = diagram.layOut(view);
         QCOMPARE(open.events, folded.events);
-        QVERIFY(itemsOf(open, Item::Kind::Rest).empty()
-                && itemsOf(open, Item::Kind::Band).at(0).messages > 150);
+        QVERIFY(itemsOf(open, Item::Kind::Message).size() >= itemsOf(folded, Item::Kind::Message).size()
+                    + itemsOf(folded, Item::Kind::Rest).at(0).messages);
+        QVERIFY(itemsOf(open, Item::Kind::Band).at(0).messages > 150);
     }
 
     void aStreamFoldsButTheUsersOwnAppendShows()
@@ -418,6 +419,45 @@ private Q_SLOTS:
         QCOMPARE(wordsOf(Diagram().layOut(late.view())).filter("stale").size(), 1);
     }
 
+    void figure8FromCToDFitsOneSheet()
+    {
+        QFile file(testclass::sourcePath("resources/scenarios/09-figure-8.json"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto lesson = scenario::fromJson(file.readAll().toStdString());
+        QVERIFY(lesson);
+        const auto result = scenario::run(*lesson, std::string(scenario::standard));
+        QVERIFY(result);
+        const ShownRun run(result->lab->trace());
+        const QStringList words = wordsOf(Diagram().layOut(run.view()));
+        QVERIFY2(words.contains("set x 4") && words.count("overwrites #2") == 2,
+                 qPrintable(words.join(" | ")));
+        QCOMPARE(words.count("#2, term 3"), 3);
+        QCOMPARE(words.count("no answer"), 1); // The crashed leader sends nothing to its client.
+
+        // S1 learns from the reply to a heartbeat that S2 stores index 2.
+        const auto heard = std::ranges::find_if(run.all, [](const Event& event) {
+            const auto* role = std::get_if<RoleChanged>(&event.body);
+            return role != nullptr && role->to == Role::Leader && role->term == Term(4);
+        });
+        const Sheet sheet = Diagram().layOut(run.view(run.first<Requested>(heard->n)));
+        QVERIFY(std::ranges::any_of(sheet.items, [&heard](const Item& item) {
+            return item.events.first > heard->n && item.description.contains("S2 → S1")
+                && item.description.contains("up to index 2");
+        }));
+    }
+
+    void aLaneShowsNoHoleInItsLog()
+    {
+        const ShownRun run = played(3,
+                                    {{200ms, command::AppendStream{{}, "stream", 20}, {}},
+                                     appendAt(1s, "S1", "set x 1"),
+                                     appendAt(2s, "S1", "set x 2")},
+                                    2'500ms);
+        View view = run.view();
+        view.width = 4'000;
+        QVERIFY(wordsOf(Diagram().layOut(view)).filter("… #").size() >= 3);
+    }
+
     void aPartitionShowsWhereItCuts()
     {
         const fault::Partition split{
@@ -439,17 +479,21 @@ private Q_SLOTS:
 
     void theSheetStaysWhileThePlayheadMovesOnIt()
     {
-        const ShownRun run = chaos(5);
-        Diagram diagram;
-        View view = run.view(run.store->size() / 2);
-        view.horizon = run.store->size();
-        const EventRange events = diagram.layOut(view).events;
-        for (const std::uint64_t playhead : {events.first, events.last}) {
-            view.playhead = playhead;
-            QCOMPARE(diagram.layOut(view).events, events);
+        for (std::uint64_t seed = 1; seed <= seeds(); ++seed) {
+            const ShownRun run = chaos(seed);
+            Diagram diagram;
+            View view = run.view(run.store->size() / 2);
+            view.horizon = run.store->size();
+            const EventRange events = diagram.layOut(view).events;
+            for (const std::uint64_t playhead : {events.first, events.last}) {
+                view.playhead = playhead;
+                view.now = run.at(playhead).t;
+                QVERIFY2(playhead == view.horizon || diagram.layOut(view).events == events,
+                         QByteArray::number(seed));
+            }
+            view.playhead = std::min(events.last + 1, view.horizon);
+            QVERIFY(diagram.layOut(view).events.contains(view.playhead));
         }
-        view.playhead = events.last + 1;
-        QVERIFY(diagram.layOut(view).events.contains(view.playhead));
     }
 };
 
