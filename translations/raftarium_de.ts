@@ -27766,6 +27766,13 @@ ab %2</translation>
         <source>no answer</source>
         <translation>keine Antwort</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded or on other lanes</source>
+        <translation>
+            <numerusform>%Ln weitere Nachricht ist eingeklappt oder auf anderen Spuren</numerusform>
+            <numerusform>%Ln weitere Nachrichten sind eingeklappt oder auf anderen Spuren</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::spacetime</name>

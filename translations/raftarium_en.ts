@@ -658,6 +658,13 @@
             <numerusform>%n entries</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded or on other lanes</source>
+        <translation>
+            <numerusform>%Ln more message is folded or on other lanes</numerusform>
+            <numerusform>%Ln more messages are folded or on other lanes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::text</name>

@@ -27687,6 +27687,12 @@ since %2</source>
         <source>no answer</source>
         <translation>无应答</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more messages are folded or on other lanes</source>
+        <translation>
+            <numerusform>另有 %Ln 条消息已折叠或位于其他泳道</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::spacetime</name>

@@ -68,10 +68,10 @@ QPen penOf(const Figure& figure, const Theme& theme)
 {
     if (figure.stroke == Ink::None)
         return Qt::NoPen;
-    QPen pen(colorOf(theme, figure.stroke, figure.term), figure.strokeWidth, Qt::SolidLine, Qt::RoundCap,
-             Qt::RoundJoin);
+    QPen pen(colorOf(theme, figure.stroke, figure.term), figure.strokeWidth, Qt::SolidLine, Qt::FlatCap,
+             Qt::MiterJoin);
     if (figure.dash != sequence::Dash::Solid)
-        pen.setDashPattern({figure.dash == sequence::Dash::Dashed ? 3.5 : 0.3, 2.8});
+        pen.setDashPattern({figure.dash == sequence::Dash::Dashed ? 4.5 : 1.2, 2.2});
     return pen;
 }
 
@@ -115,7 +115,8 @@ void paintSheet(QPainter& painter, const sequence::Sheet& sheet, const Theme& th
         painter.setBrush(figure.fill == Ink::None ? QBrush() : QBrush(fill));
         switch (figure.form) {
         case Figure::Form::Line:
-            painter.drawPolyline(points);
+            for (qsizetype i = 1; i < points.size(); ++i) // Qt draws a single line much faster than a path.
+                painter.drawLine(points[i - 1], points[i]);
             break;
         case Figure::Form::Polygon:
             painter.drawPolygon(points);

@@ -128,7 +128,8 @@ QToolButton* SpaceTimePanel::addScale(Scale scale)
     return button;
 }
 
-// By time shows the stretch that the steps covered. By steps ends where that ends, unless it has the playhead.
+// By time shows the stretch that the steps covered. If the user has moved it, By steps then ends where it ends, or
+// follows the playhead if it has that.
 void SpaceTimePanel::setScale(Scale scale)
 {
     if (std::exchange(m_scale, scale) == scale)
@@ -137,18 +138,19 @@ void SpaceTimePanel::setScale(Scale scale)
     const bool hadFocus = hasFocus();
     const bool hasSteps = m_session.isOpen() && m_steps->isVisible() && m_steps->sheet().events.last != 0;
     const auto [from, to] = scale == Scale::Time && hasSteps ? m_steps->times() : std::pair(m_view->range().from, m_view->range().to);
-    m_steps->setVisible(scale == Scale::Steps);
-    m_view->setVisible(scale == Scale::Time);
+    (scale == Scale::Time ? static_cast<QWidget*>(m_steps) : m_view)->hide(); // first, so that the other gets all the room
+    wanted->show();
     setFocusProxy(wanted);
     if (hadFocus)
         wanted->setFocus();
     const raft::Duration margin = std::max((to - from) / 20, raft::Duration(500));
-    if (scale == Scale::Time && hasSteps)
-        m_view->setRange({from - margin, to + margin});
-    else if (scale == Scale::Steps && (m_session.playhead() < from || m_session.playhead() > to))
-        m_steps->showUpTo(to);
-    else
-        m_steps->follow();
+    if (scale == Scale::Time) {
+        if (hasSteps)
+            m_view->setRange({from - margin, to + margin});
+        m_rangeOfSteps = m_view->range();
+    } else if (m_view->range() != m_rangeOfSteps) {
+        m_session.playhead() < from || m_session.playhead() > to ? m_steps->showUpTo(to) : m_steps->follow();
+    }
     fold();
     showNow();
 }

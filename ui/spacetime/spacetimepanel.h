@@ -66,6 +66,7 @@ private:
     SpaceTimeView* m_view;
     StepsView* m_steps;
     Scale m_scale = Scale::Steps;
+    spacetime::Range m_rangeOfSteps; // when By time took over
     QWidget* m_bar;
     LaneChooser* m_lanes;
     QWidget* m_chipRow;

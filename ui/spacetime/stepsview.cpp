@@ -52,7 +52,6 @@ StepsView::StepsView(Session& session, ThemeManager& themes, QWidget* parent)
     });
     // Steps come and go whole, so a run that plays needs no more than the rate of the panels.
     connect(&session, &Session::frameChanged, this, [this] {
-        m_furthest = std::max(m_furthest, m_session.state().n);
         if (!m_session.isRunning() || !isVisible())
             outdate();
     });
@@ -85,7 +84,8 @@ QSize StepsView::minimumSizeHint() const
 
 // ------------------------------------------------------------ the sheet
 
-// A lesson's run may be ahead of the playhead, and its future would answer the question.
+// A lesson's run may be ahead of the playhead, and its future would answer the question. What the user has seen
+// here stays after a click that leads back.
 std::uint64_t StepsView::horizon() const
 {
     const std::uint64_t playhead = m_session.state().n;
@@ -266,6 +266,7 @@ int StepsView::cursorItem() const
 // Ask me would stop a step with a question.
 void StepsView::stepTo(std::uint64_t event)
 {
+    m_furthest = std::max(m_furthest, m_session.state().n);
     const std::optional<StepSpan> step = RunSteps(m_session.index()).at(event);
     if (!step || step->first == 1 || step->last > horizon() || m_session.hasStops())
         return m_session.seekEvent(event);

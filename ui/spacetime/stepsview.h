@@ -76,7 +76,7 @@ private:
     ThemeManager& m_themes;
     mutable sequence::Diagram m_diagram;
     mutable std::optional<sequence::Sheet> m_sheet; // It is laid out when it is needed.
-    std::uint64_t m_furthest = 0;                   // that the playhead has been in this run
+    std::uint64_t m_furthest = 0;                   // from which a click has led the playhead away
     std::optional<sequence::EventRange> m_band;     // that the keys have reached
     int m_zoom = 0;
     WheelSteps m_wheel;

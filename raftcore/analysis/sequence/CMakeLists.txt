@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_sequence
-  ENGINE diagram.cpp drawing.cpp fieldsbox.cpp plot.cpp sheet.cpp spacing.cpp story.cpp words.cpp
+  ENGINE diagram.cpp drawing.cpp fieldsbox.cpp plot.cpp plotter.cpp sheet.cpp spacing.cpp story.cpp words.cpp
   LINK raftcore_narration)

@@ -500,7 +500,11 @@ private:
         }
         if (rest == 0)
             return;
-        const Text sentence = SequenceTr::tr("%Ln more messages are folded", nullptr, countOf(rest));
+        const auto nodes =
+            std::ranges::count_if(m_plot.lanes, [](const Lane& lane) { return lane.row.has_value(); });
+        const Text sentence = nodes < std::ssize(m_view.run.timeline().nodes())
+            ? SequenceTr::tr("%Ln more messages are folded or on other lanes", nullptr, countOf(rest))
+            : SequenceTr::tr("%Ln more messages are folded", nullptr, countOf(rest));
         Words words = measured(m_view, sentence, Type::Small);
         if (words.width + 1 > m_grid.right)
             words = measured(m_view, "+" + text::of(rest), Type::Small);

@@ -10,8 +10,8 @@ from first_steps import Recording  # studio has put its folder on the path
 
 WITH_LOGS = (0, 80, 1280, 520)  # the picture, its caption and the panel beside them, in the workspace Learn
 LOGS = (860, 80, 420, 422)
-NODES = {"S1": (428, 164), "S2": (696, 310), "S3": (594, 547), "S5": (161, 310)}  # while the timeline is closed
-RING_RADIUS = 45
+NODES = {"S1": (428, 193), "S2": (698, 329), "S3": (595, 549), "S5": (159, 329)}  # while the timeline is closed
+RING_RADIUS = 43
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
 NODE_MENU = {"Append": 21, "Isolate": 193}  # from the top of a leader's menu
 SEED = 12  # S4 wins the first election, and S1 the one after S4 is cut off.
@@ -99,7 +99,7 @@ def explore_partition(studio):
     give(studio, "append s4", "append s1")
     studio.key("c")
     studio.take("explore-partition", WITH_LOGS)
-    take_marks(studio, minority=(238, 334, 116, 30), majority=(499, 271, 116, 30))
+    take_marks(studio, minority=(238, 350, 116, 30), majority=(499, 291, 116, 30))
     studio.key("w")
     time.sleep(2)  # Why checks its causes in the background.
     studio.take("explore-why", (858, 306, 422, 378))
@@ -170,11 +170,11 @@ def build_figure_8(studio):
     studio.desktop.do("mousemove", *ring_of("S1"))
     time.sleep(0.4)  # A little later, a tool tip would cover S2.
     take_moving(studio, "explore-by-hand", (0, 0, 1280, 616))
-    take_moving(studio, "mark-ring-button", (109, 254, 104, 108))
+    take_moving(studio, "mark-ring-button", (109, 273, 104, 108))
     elect("S1", 2)
     time.sleep(6)  # The last votes arrive.
 
-    draw_line(studio, (250, 190), (740, 480), "explore-line")
+    draw_line(studio, (250, 217), (740, 487), "explore-line")
     choose_at(studio, "S1", "Append")
     run.expect(kind="append", node="S2", index=2)
     take_logs("explore-figure-8-a")
@@ -188,7 +188,7 @@ def build_figure_8(studio):
     take_logs("explore-figure-8-b")
 
     click(studio, "Kill leader", "Heal all")
-    draw_line(studio, (290, 150), (450, 600))
+    draw_line(studio, (290, 180), (450, 600))
     lose("S1", 3)
     elect("S1", 4)
     run.expect(kind="append", node="S3", index=2)
@@ -251,8 +251,8 @@ def scene_marks(studio):
     give(studio, "timeline off")
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
     studio.desktop.do("mousemove", *NODES["S1"])  # The halo of the step's node goes to the node that is pointed at.
-    take_marks(studio, follower=(26, 260, 186, 100), leader=(136, 478, 184, 120), append_entries=(364, 534, 82, 40),
-               heartbeat=(463, 420, 40, 28), request=(514, 358, 74, 50))
+    take_marks(studio, follower=(26, 279, 186, 100), leader=(136, 481, 184, 120), append_entries=(364, 536, 82, 40),
+               heartbeat=(463, 430, 40, 28), request=(514, 372, 74, 50))
     studio.desktop.do("mousemove", 500, 15)
     studio.key("ctrl+l")
     take_marks(studio, committed=(871, 518, 28, 24), uncommitted=(1070, 518, 28, 24),  # from the legend
@@ -262,10 +262,10 @@ def scene_marks(studio):
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
     studio.key("period", "period", "period")
-    take_marks(studio, down=(544, 497, 172, 100), paused=(646, 260, 180, 100), warning=(8, 298, 98, 26),
-               transfer=(132, 240, 58, 34), held=(262, 212, 60, 40), one_way=(410, 292, 242, 32),
-               faulty_link=(530, 212, 70, 44), cut=(482, 336, 60, 38), just_committed=(911, 224, 99, 33),
-               client=(2, 82, 196, 52))
+    take_marks(studio, down=(544, 499, 172, 100), paused=(646, 279, 180, 100), warning=(8, 317, 98, 26),
+               transfer=(132, 262, 58, 34), held=(262, 236, 60, 40), one_way=(410, 311, 242, 32),
+               faulty_link=(530, 236, 70, 44), cut=(482, 352, 60, 38), just_committed=(911, 224, 99, 33),
+               client=(2, 112, 196, 52))
 
     studio.start(*PAUSED_LAB)
     give(studio, "timeline off")
@@ -274,10 +274,10 @@ def scene_marks(studio):
     studio.key("c")
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
     studio.key(*"m" * 5)
-    take_marks(studio, request_vote=(508, 356, 48, 44), lost=(390, 516, 78, 48), no_majority=(110, 478, 204, 120),
-               denial=(0, 260, 242, 142))
+    take_marks(studio, request_vote=(508, 370, 48, 44), lost=(390, 518, 78, 48), no_majority=(110, 481, 204, 120),
+               denial=(0, 277, 242, 142))
     give(studio, "add node")
-    take_marks(studio, non_member=(26, 208, 212, 102))
+    take_marks(studio, non_member=(26, 230, 212, 102))
 
 
 def scene_marks_of_lessons(studio):
@@ -291,7 +291,7 @@ def scene_marks_of_lessons(studio):
             studio.settle()
 
     go_to("25-membership-joint", 3)
-    take_marks(studio, joint=(272, 35, 304, 57), configuration=(1095, 90, 86, 54))
+    take_marks(studio, joint=(272, 347, 304, 57), configuration=(1095, 90, 86, 54))
     go_to("26-snapshots", 2)
     take_marks(studio, snapshot=(900, 99, 172, 36))
 
@@ -341,16 +341,16 @@ def scene_votes(studio):
     studio.click(703, 737)  # the last button of the play bar
     studio.desktop.do("mousemove", 500, 15)
     studio.take("panel-votes", (860, 80, 420, 530))
-    take_marks(studio, candidate=(140, 388, 182, 108), voted=(318, 436, 110, 24))
+    take_marks(studio, candidate=(140, 397, 182, 108), voted=(318, 445, 110, 24))
     studio.key(*["comma"] * 8)
-    take_marks(studio, vote_cast=(318, 436, 110, 24))
+    take_marks(studio, vote_cast=(318, 445, 110, 24))
 
 
 def scene_messages(studio):
-    studio.shell("raftarium-cli lab --nodes 3 --rules basic --for 2.58s --write 'set x 5@2.5s' --delay 10ms --quiet "
+    studio.shell("raftarium-cli lab --nodes 3 --rules basic --for 2.6s --write 'set x 5@2.515s' --delay 10ms --quiet "
                  "--trace messages.raftlog")
     studio.start("messages.raftlog")
     studio.click(703, 737)  # the last button of the play bar
     studio.desktop.do("mousemove", 500, 15)
     studio.key("alt+7")
-    studio.take("panel-messages", (0, 80, 1280, 460))
+    studio.take("panel-messages", (0, 80, 1280, 490))

@@ -97,6 +97,13 @@ private Q_SLOTS:
         World world;
         world.session.seekEvent(100);
         QVERIFY(world.view.sheet().events.last > 100);
+        world.session.setPlanned(true);
+        world.session.seekEvent(500);
+        world.session.seekEvent(120);
+        QCOMPARE(world.view.sheet().events.last, 120U);
+        world.click(*std::ranges::find(world.view.sheet().items, Item::Kind::Message, &Item::kind));
+        QVERIFY(world.session.state().n < 120);
+        QCOMPARE(world.view.sheet().events.last, 120U);
         world.session.setStops([](std::uint64_t, std::uint64_t) { return std::uint64_t(0); });
         world.session.seekEvent(101);
         QCOMPARE(world.view.sheet().events.last, 101U);
@@ -149,6 +156,9 @@ private Q_SLOTS:
         world.button("By time")->click();
         const ui::spacetime::Range range = world.panel.view()->range();
         QVERIFY(range.from <= from && to <= range.to && range.length() < 2 * (to - from));
+        world.button("By steps")->click();
+        QCOMPARE(world.view.times(), std::pair(from, to));
+        world.button("By time")->click();
         world.panel.view()->setRange({Time(4'990ms), Time(5'100ms)});
         world.button("By steps")->click();
         QVERIFY(world.view.times().first <= Time(5s) && world.view.times().second >= Time(5s));

@@ -211,8 +211,11 @@ private Q_SLOTS:
                 run.run.events().classes(), [](const auto& each) { return each.label.isOfStream; });
             std::mt19937_64 random(seed);
             Diagram diagram;
+            std::uint64_t playhead = 1;
             for (int turn = 0; turn < 30; ++turn) {
-                View view = run.view(1 + random() % run.store->size());
+                // The playhead always moves, because otherwise the sheet stays where it was scrolled to.
+                playhead = 1 + (playhead + random() % (run.store->size() - 1)) % run.store->size();
+                View view = run.view(playhead);
                 view.width = static_cast<double>(400 + random() % 1'500);
                 view.height = static_cast<double>(150 + random() % 800);
                 view.horizon = random() % 2 == 0 ? view.playhead : run.store->size();
@@ -410,6 +413,18 @@ private Q_SLOTS:
             const QStringList words = wordsOf(Diagram().layOut(run.view()));
             QVERIFY2(words.filter(word).size() == 1, qPrintable(word + words.join(" | ")));
         }
+        // A reply to a heartbeat later tells the leader what the lost one had to say.
+        const ShownRun lossy =
+            played(3, {commands[0], {reply->t + 1ms, command::HandlePacket{packet, 0, Drop}, {}}}, 2s,
+                   RuleSet::Basic);
+        const std::vector<Item> arrows = itemsOf(Diagram().layOut(lossy.view()), Item::Kind::Message);
+        const auto countOf = [&](const char* route) {
+            return std::ranges::count_if(arrows, [&](const Item& item) {
+                return item.events.first > reply->n
+                    && item.description.contains(ui::Text(route).arg(reply->node.view()));
+            });
+        };
+        QVERIFY(countOf("%1 → S1") >= 1 && countOf("S1 → %1") >= countOf("%1 → S1"));
         const ShownRun late = played(3,
                                      {commands[0],
                                       {reply->t + 1ms, command::HandlePacket{packet, 0, Hold}, {}},
