@@ -68,8 +68,10 @@ public:
         }
         for (std::size_t i = 0; i < m_plot.beats.size(); ++i) {
             const auto* note = m_plot.beats[i].as<Note>();
-            m_story.beats[i] = note != nullptr && isOfStory(*note);
-            if (m_story.beats[i] && note->client.empty())
+            if (note == nullptr || !isOfStory(*note))
+                continue;
+            m_story.beats[i] = true;
+            if (note->client.empty())
                 m_steps.insert(m_plot.beats[i].step);
         }
         for (std::size_t i = 0; i < m_plot.arrows.size(); ++i)
