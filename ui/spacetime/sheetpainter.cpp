@@ -56,8 +56,6 @@ QColor colorOf(const Theme& theme, Ink ink, std::uint64_t term)
         return theme.termColor(term);
     case Ink::TermFill:
         return theme.termFill(term);
-    case Ink::OnTerm:
-        return theme.termText(term);
     case Ink::OnTermFill:
         return theme.termFillText(term);
     }

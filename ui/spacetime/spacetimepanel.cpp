@@ -289,8 +289,9 @@ void SpaceTimePanel::fold()
         tools += tool == m_fold ? 0 : tool->sizeHint().width() + m_bar->layout()->spacing();
     const int room = m_bar->width() - tools - 4 * m_themes.theme().pixels(SizeRole::Gap); // less the margins
     m_chipRow->setVisible(isByTime && m_chipRow->sizeHint().width() <= std::min(m_bar->width() * 6 / 10, room));
-    for (QToolButton* button : {m_filters, m_cone, m_turn, m_key})
-        button->setVisible(isByTime && (button == m_filters || room >= 0 || isWider(560)));
+    m_filters->setVisible(isByTime);
+    for (QToolButton* button : {m_cone, m_turn, m_key})
+        button->setVisible(isByTime && (room >= 0 || isWider(560)));
     m_whole->setVisible(isByTime && room >= 0);
     for (QToolButton* button : {m_less, m_more})
         button->setVisible(isByTime ? room >= 0 : isWider(480));

@@ -52,7 +52,7 @@ StepsView::StepsView(Session& session, ThemeManager& themes, QWidget* parent)
     });
     // Steps come and go whole, so a run that plays needs no more than the rate of the panels.
     connect(&session, &Session::frameChanged, this, [this] {
-        if (!m_session.isRunning() || !isVisible())
+        if (!m_session.isRunning())
             outdate();
     });
     for (const auto signal : {&Session::refreshed, &Session::transportChanged, &Session::selectionChanged})

@@ -258,7 +258,7 @@ void Stage::moveViews(View from, View to)
     }
     m_views.logs->setMagnified(to == View::Logs);
     m_views.votes->setMagnified(to == View::Votes);
-    // Whoever gives the focus to the hidden picture gives it to the view that stands in its place.
+    // Focus that is given to the hidden picture goes to the view on the stage.
     m_views.picture->setFocusProxy(to == View::Cluster ? nullptr : m_room);
     if (to == View::Cluster) {
         m_room->hide();

@@ -19,7 +19,7 @@ namespace app {
 
 class Comparison;
 
-// Decides which view stands in the middle of the window, and moves it there from its panel and back. The widget itself
+// Decides which view is in the middle of the window, and moves it there from its panel and back. The widget itself
 // is the row of tabs above that view. Workspaces hides the panels that give way to it.
 //
 // A comparison always shows its two pictures. Otherwise a lesson decides, unless the user has chosen since it last did.

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/index/timeline.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/index/standingof.h"
 
 #include <algorithm>
 
@@ -10,23 +11,6 @@ namespace raft::index {
 using namespace trace;
 
 namespace {
-
-Standing standingOf(Role role)
-{
-    switch (role) {
-    case Role::Follower:
-        return Standing::Follower;
-    case Role::PreCandidate:
-        return Standing::PreCandidate;
-    case Role::Candidate:
-        return Standing::Candidate;
-    case Role::Leader:
-        return Standing::Leader;
-    case Role::Learner:
-        return Standing::Learner;
-    }
-    return Standing::Follower;
-}
 
 bool isFailingDisk(const Fault& what)
 {

@@ -99,11 +99,10 @@ private:
         addWords(*label.words, label.box, ink);
     }
 
-    void addCross(Point center, double size, double width)
+    void addCross(const Box& box, Ink ink, double width)
     {
-        const Box box = Box::around(center, size, size);
-        addLine(Symbols, {{box.left, box.top}, {box.right, box.bottom}}, Ink::Fault, width);
-        addLine(Symbols, {{box.left, box.bottom}, {box.right, box.top}}, Ink::Fault, width);
+        addLine(Symbols, {{box.left, box.top}, {box.right, box.bottom}}, ink, width);
+        addLine(Symbols, {{box.left, box.bottom}, {box.right, box.top}}, ink, width);
         m_taken.push_back(box);
     }
 
@@ -139,10 +138,7 @@ private:
         const double y = m_grid.yOf(lane);
         Span span = spanBefore(m_view, row, m_sheet.events.first);
         if (!span.term.isZero() && span.standing != Standing::Absent) {
-            const Note term{
-                .symbol = Symbol::Term,
-                .inside = measured(m_view, SequenceTr::tr("term %1").arg(text::of(span.term)), Type::Small),
-                .term = span.term};
+            const Note term = noteOnTerm(m_view, span.term);
             drawSymbol(
                 term,
                 {m_grid.left, y - symbolHeight / 2, m_grid.left + widthOfSymbol(term), y + symbolHeight / 2});
@@ -241,11 +237,7 @@ private:
             return drawCrown(box.grown(-0.1, -0.08), term);
         case Symbol::Crash:
             addShape(box, 0.25, Ink::Fault, Ink::None, 0);
-            addLine(Symbols, {{box.left + 0.35, box.top + 0.35}, {box.right - 0.35, box.bottom - 0.35}},
-                    Ink::Ground, 0.16);
-            return addLine(Symbols,
-                           {{box.left + 0.35, box.bottom - 0.35}, {box.right - 0.35, box.top + 0.35}},
-                           Ink::Ground, 0.16);
+            return addCross(box.grown(-0.35, -0.35), Ink::Ground, 0.16);
         case Symbol::Term:
             addShape(box.grown(0, -0.08), symbolHeight / 2, Ink::TermFill, Ink::None, 0);
             return addWords(note.inside, box, Ink::OnTermFill, term, Symbols);
@@ -378,7 +370,7 @@ private:
         const double width = isSelected ? boldLine : isOfStory ? 1.4 * arrowLine : arrowLine;
         Point end = placed.tip;
         if (placed.hasTip && arrow.isLost())
-            addCross(placed.tip, crossSize - 0.1, 0.14);
+            addCross(Box::around(placed.tip, crossSize - 0.1, crossSize - 0.1), Ink::Fault, 0.14);
         else if (placed.hasTip)
             end = drawHead(placed, ink, arrow.end == Arrow::End::Ignored, isSelected ? 0.85 : 0.65);
         else
@@ -481,7 +473,6 @@ private:
                 || std::ranges::any_of(
                     m_taken, [box = box.grown(0, -0.01)](const Box& each) { return each.overlaps(box); }))
                 continue;
-            begin(std::nullopt, false);
             addWords(time, box, Ink::Muted);
             last = time.text;
             free = x + timesApart;
@@ -523,8 +514,7 @@ private:
     void sortItems()
     {
         std::vector<std::size_t> order(m_sheet.items.size()), places(order.size());
-        std::iota(order.begin(), order.end(),
-                  0); // NOLINT(modernize-use-ranges): GCC 12's headers lack ranges::iota
+        std::iota(order.begin(), order.end(), 0);
         std::ranges::stable_sort(order, {}, [this](std::size_t i) {
             return m_sheet.items[i].kind == Item::Kind::Rest ? UINT64_MAX : m_sheet.items[i].events.first;
         });

@@ -5,7 +5,7 @@
 
 namespace ui::sequence {
 
-// Turns the placed beats into figures and items. They cover `events`, and an em has so many pixels.
+// Turns the placed beats into figures and items. They cover `events`, and `em` is the size of the type in pixels.
 Sheet sheetOf(const View& view, const Plot& plot, const Grid& grid, const Spacing& spacing, EventRange events,
               double em);
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr double padding = 0.45;
 constexpr double searchStep = 0.7;
-// The box rather stands so many ems farther away than it covers an arrow, or its own.
+// Covering an arrow, or its own, costs the box as much as this distance in ems.
 constexpr double costOfArrow = 5, costOfOwnArrow = 60;
 
 double distanceTo(const Box& box, Point point)

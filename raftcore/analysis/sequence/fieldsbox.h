@@ -13,7 +13,7 @@ struct FieldsBox {
 };
 
 // Finds the place nearest to the arrow that overlaps nothing in `taken`, and covers the fewest arrows. If there is
-// none, the box has one line, and stands in the row of the times.
+// none, the box has one line, and goes into the row of the times.
 FieldsBox fieldsBoxOf(const View& view, const Grid& grid, const Arrow& arrow, const PlacedArrow& placed,
                       std::span<const PlacedArrow> arrows, std::span<const Box> taken);
 

@@ -269,7 +269,7 @@ private:
                     .end = hasEnded ? endOf(packet) : Arrow::End::UnderWay,
                     .isHeld = isHeld,
                     .packet = packet.packet(),
-                    .message = messageOf(packet)};
+                    .message = knownPacket(m_view.trace, m_run, packet.packet()).msg};
         const std::optional<Why> ignored = hasEnded ? whyIgnored(packet) : std::nullopt;
         TextList remarks;
         const auto remark = [&remarks](bool holds, const Text& words) {
@@ -301,14 +301,6 @@ private:
                 SequenceTr::tr("%1; lost: %2").arg(arrow.description, Narrator::cause(packet.cause));
         }
         m_plot.arrows.push_back(std::move(arrow));
-    }
-
-    [[nodiscard]] std::shared_ptr<const Message> messageOf(const Packet& packet) const
-    {
-        Event event;
-        if (packet.copies == 0 && m_view.trace.read(packet.sentN, event))
-            return std::make_shared<const Message>(std::move(std::get<PacketSent>(event.body).msg));
-        return knownPacket(m_view.trace, m_run, packet.packet()).msg;
     }
 
     // The beats of the arrows come last, because only now do the arrows have their positions.

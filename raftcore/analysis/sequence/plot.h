@@ -116,7 +116,7 @@ public:
     Plotter(const View& view, std::span<const raft::NodeId> hidden, std::vector<EventRange> unfolded);
 
     [[nodiscard]] const std::vector<Lane>& lanes() const { return m_lanes; }
-    // The first event of the step that is shown so many steps before or after an event. The first is 1 if there are
+    // The first event of the step that is `steps` shown steps before or after an event. The first is 1 if there are
     // not that many, and the second is past the horizon.
     [[nodiscard]] std::uint64_t stepsBefore(std::uint64_t event, std::size_t steps) const;
     [[nodiscard]] std::uint64_t stepsAfter(std::uint64_t event, std::size_t steps) const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Finds the lanes and the steps that are shown, from the index alone.
+#include "raftcore/analysis/index/standingof.h"
 #include "raftcore/analysis/narration/folding.h"
 #include "raftcore/analysis/sequence/plot.h"
 #include "raftcore/analysis/sequence/words.h"
@@ -59,12 +60,7 @@ index::Span spanBefore(const View& view, std::size_t row, std::uint64_t event)
                                                    : standingAt(time) == Standing::Learner;
             span.standing = isKept ? standingAt(time) : Standing::Follower;
         } else if (kind.is<RoleChanged>() && view.trace.read(n, change)) {
-            const Role role = std::get<RoleChanged>(change.body).to;
-            span.standing = role == Role::Leader ? Standing::Leader
-                : role == Role::Candidate        ? Standing::Candidate
-                : role == Role::PreCandidate     ? Standing::PreCandidate
-                : role == Role::Learner          ? Standing::Learner
-                                                 : Standing::Follower;
+            span.standing = index::standingOf(std::get<RoleChanged>(change.body).to);
         }
     }
     return span;

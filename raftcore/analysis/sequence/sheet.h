@@ -38,7 +38,7 @@ struct EventRange {
     friend bool operator==(const EventRange&, const EventRange&) = default;
 };
 
-// A color of the theme. The last four are those of the figure's term: its color, its calm fill, and the text on each.
+// A color of the theme. The last three are those of the figure's term: its color, its calm fill, and the text on that.
 enum class Ink : std::uint8_t {
     None,
     Ground,
@@ -52,7 +52,6 @@ enum class Ink : std::uint8_t {
     Focus,
     Term,
     TermFill,
-    OnTerm,
     OnTermFill
 };
 

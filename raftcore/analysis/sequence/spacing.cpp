@@ -237,7 +237,6 @@ private:
         PlacedArrow placed{position,
                            {tail.value_or(m_grid.left), m_grid.yOf(arrow.from) + direction * barHeight * 0.7},
                            {0, tipOf(arrow, end)},
-                           tail.has_value(),
                            end != nullptr};
         const double run = (shortestRun + runPerLane * std::min(passed, 4.0)) * std::sqrt(m_slack);
         m_x = std::max(m_x, placed.tail.x + run);
@@ -279,8 +278,7 @@ Grid gridOf(const View& view, const std::vector<Lane>& lanes, double em)
     Grid grid{.right = view.width / em - margin, .lanes = lanes.size()};
     for (const Lane& lane : lanes)
         grid.left = std::max(grid.left, 2 * margin + lane.name.width);
-    const Text term = SequenceTr::tr("term %1").arg(text::of(view.run.timeline().highestTerm()));
-    grid.start = grid.left + measured(view, term, Type::Small).width + symbolPadding + stepGap;
+    grid.start = grid.left + widthOfSymbol(noteOnTerm(view, view.run.timeline().highestTerm())) + stepGap;
     const double spare = std::max(0.0, view.height / em - Grid::heightFor(lanes.size()));
     const auto gaps = static_cast<double>(lanes.size() - 1);
     grid.pitch = std::min(largestPitch, Grid::smallestPitch + spare / std::max(1.0, gaps));

@@ -51,7 +51,7 @@ struct PlacedBeat {
 struct PlacedArrow {
     std::size_t arrow = 0;
     Point tail, tip;
-    bool hasTail = true, hasTip = true; // Otherwise that end lies beyond the sheet, or in the future.
+    bool hasTip = true; // Otherwise its end lies beyond the sheet, or in the future.
     std::optional<Label> label{};
 };
 

@@ -15,7 +15,7 @@ struct Story {
 
 std::optional<Story> selectedStory(const View& view,
                                    const Plot& plot); // nothing if no such thing is selected
-// The selected arrow, or else that of the step that is told.
+// The selected arrow, or else that of the step that the sentence describes.
 std::optional<std::size_t> arrowInFocus(const View& view, const Plot& plot);
 
 } // namespace ui::sequence

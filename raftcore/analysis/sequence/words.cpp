@@ -181,6 +181,14 @@ Text nameOfReply(const Responded& reply)
                                                : SequenceTr::tr("accepted");
 }
 
+Note noteOnTerm(const View& view, Term term)
+{
+    return {.symbol = Symbol::Term,
+            .inside = measured(view, SequenceTr::tr("term %1").arg(text::of(term)), Type::Small),
+            .term = term,
+            .changesLane = true};
+}
+
 std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOut)
 {
     using Result = std::optional<Note>;
@@ -197,12 +205,7 @@ std::optional<Note> noteOn(const View& view, const Event& event, bool hasTimedOu
                     : std::nullopt;
             },
             [&](const RoleChanged& role) -> Result { return noteOnRole(view, role, hasTimedOut); },
-            [&](const TermChanged& term) -> Result {
-                return Note{.symbol = Symbol::Term,
-                            .inside = inside(SequenceTr::tr("term %1").arg(text::of(term.to))),
-                            .term = term.to,
-                            .changesLane = true};
-            },
+            [&](const TermChanged& term) -> Result { return noteOnTerm(view, term.to); },
             [&](const EntryAppended& appended) -> Result {
                 return Note{.symbol = Symbol::Entry,
 

@@ -21,6 +21,7 @@ Text nameOfReply(const raft::trace::Responded& reply);
 int countOf(std::uint64_t number);                    // for a plural form
 Text indexRange(raft::Index first, raft::Index last); // "#3", "#3–5"
 
+Note noteOnTerm(const View& view, raft::Term term);
 // A cell of entries gets its words later, and a request whose outcome is unknown belongs on the clients' lane.
 // Nothing if the lane has no sign for the event. A candidate that has timed out in this step needs no further word.
 std::optional<Note> noteOn(const View& view, const raft::trace::Event& event, bool hasTimedOut);

@@ -37,8 +37,8 @@ Values coordinatesOf(const std::vector<sequence::Point>& points)
 
 std::string classesOf(const sequence::Figure& figure)
 {
-    constexpr std::array inks{"none",  "ground", "band",  "line", "text",      "muted",   "good",
-                              "fault", "alarm",  "focus", "term", "term-fill", "on-term", "on-term-fill"};
+    constexpr std::array inks{"none",  "ground", "band",  "line", "text",      "muted",       "good",
+                              "fault", "alarm",  "focus", "term", "term-fill", "on-term-fill"};
     static_assert(inks.size() == std::to_underlying(sequence::Ink::OnTermFill) + 1);
     constexpr std::array dashes{"", " dashed", " dotted"};
     constexpr std::array types{"", " strong", " small"};
