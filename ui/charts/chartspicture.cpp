@@ -23,7 +23,8 @@ ThemePreference preferenceFor(ThemeKind kind)
 {
     switch (kind) {
     case ThemeKind::Dark: return ThemePreference::Dark;
-    case ThemeKind::Light: return ThemePreference::Light;
+    case ThemeKind::Light:
+    case ThemeKind::Paper: return ThemePreference::Light;
     case ThemeKind::HighContrast: return ThemePreference::HighContrast;
     }
     return ThemePreference::Light;
@@ -95,9 +96,9 @@ void ChartsView::drawOn(QPainter& painter, QSizeF paper, const Theme& theme)
         const Chart chart = m_shown[static_cast<std::size_t>(i)];
         const std::unique_ptr<Plot> plot = makePlot(chart, themes, &holder);
         plot->takeTheme(theme);
-        plot->pane()->canvas()->takeTheme(theme);
         plot->pane()->setFrame(theme.scaled(54), theme.scaled(14), chart == m_shown.back());
         fill(chart, *plot, theme);
+        plot->pane()->canvas()->takeTheme(theme); // last, because the pane gives it that of `themes`
         plot->pane()->canvas()->setInstants(m_session.playhead(), {});
         const QRectF place(margin, margin + i * (height + gap), size.width() - 2 * margin, chart == Leaders ? ribbon : height);
         drawPane(painter, *plot->pane(), plot->title(), place, theme);

@@ -202,6 +202,8 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
 void ClusterPainter::drawGround(QPainter& painter, const Picture& picture) const
 {
     const QRectF area(QPointF(), picture.size);
+    if (m_theme.kind() == ThemeKind::Paper) // A shade would show as a box on the slide.
+        return painter.fillRect(area, m_theme.color(ColorRole::Canvas));
     const NodeShape* lit = picture.node(picture.viewpoint);
     QRadialGradient gradient(lit ? lit->center : area.center(), std::hypot(area.width(), area.height()) * (lit ? 0.3 : 0.55));
     const QColor light = m_theme.color(ColorRole::Canvas), edge = m_theme.color(ColorRole::CanvasEdge), ink = m_theme.color(ColorRole::Text);

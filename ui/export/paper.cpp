@@ -4,8 +4,10 @@
 #include "ui/export/outputdevice.h"
 #include "ui/theme/absolute.h"
 
+#include <QBuffer>
 #include <QCoreApplication>
 #include <QImage>
+#include <QMimeData>
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
@@ -19,22 +21,23 @@ struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::exports)
 };
 
-bool writePng(QIODevice& out, const Paper& paper, const Paint& paint)
+QImage imageOf(const Paper& paper, const Paint& paint)
 {
     const double ratio = paper.dotsPerInch / layoutDotsPerInch;
-    QImage image(pixelsOf(paper), QImage::Format_ARGB32_Premultiplied);
+    QImage image(pixelsOf(paper), QImage::Format_RGB32);
     if (image.isNull())
-        return false; // too large for the memory
+        return image; // too large for the memory
     image.fill(blankPaper());
     image.setDevicePixelRatio(ratio);
     QPainter painter(&image);
     painter.scale(image.width() / ratio / paper.size.width(), image.height() / ratio / paper.size.height()); // whole pixels, to the edges
-    paint(painter, paper.size);
+    paint(painter);
     painter.end();
     constexpr double inchesPerMetre = 1 / 0.0254;
     image.setDotsPerMeterX(qRound(paper.dotsPerInch * inchesPerMetre));
     image.setDotsPerMeterY(qRound(paper.dotsPerInch * inchesPerMetre));
-    return image.save(&out, "PNG");
+    image.setDevicePixelRatio(1);
+    return image;
 }
 
 bool writeSvg(QIODevice& out, const Paper& paper, const Paint& paint)
@@ -49,7 +52,7 @@ bool writeSvg(QIODevice& out, const Paper& paper, const Paint& paint)
     QPainter painter;
     if (!painter.begin(&svg))
         return false;
-    paint(painter, paper.size);
+    paint(painter);
     return painter.end();
 }
 
@@ -65,7 +68,7 @@ bool writePdf(QIODevice& out, const Paper& paper, const Paint& paint)
     QPainter painter;
     if (!painter.begin(&pdf))
         return false;
-    paint(painter, paper.size);
+    paint(painter);
     return painter.end();
 }
 
@@ -91,7 +94,7 @@ raft::Result<raft::Ok> write(const QString& path, const Paper& paper, const Pain
     return saveThroughDevice(path, [&](QIODevice& file) -> raft::Result<raft::Ok> {
         bool isDone = false;
         switch (paper.format) {
-        case Format::Png: isDone = writePng(file, paper, paint); break;
+        case Format::Png: isDone = imageOf(paper, paint).save(&file, "PNG"); break;
         case Format::Svg: isDone = writeSvg(file, paper, paint); break;
         case Format::Pdf: isDone = writePdf(file, paper, paint); break;
         }
@@ -99,6 +102,15 @@ raft::Result<raft::Ok> write(const QString& path, const Paper& paper, const Pain
             return raft::Error{Tr::tr("There is not enough memory for this picture. Choose a smaller size.").toStdString()};
         return raft::Ok{};
     });
+}
+
+std::unique_ptr<QMimeData> mimeDataOf(const Paper& paper, const Paint& paint)
+{
+    auto data = std::make_unique<QMimeData>();
+    data->setImageData(imageOf(paper, paint));
+    if (QBuffer svg; svg.open(QIODevice::WriteOnly) && writeSvg(svg, paper, paint))
+        data->setData(QStringLiteral("image/svg+xml"), svg.data());
+    return data;
 }
 
 } // namespace ui::exports

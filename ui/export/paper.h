@@ -7,7 +7,9 @@
 #include <QString>
 
 #include <functional>
+#include <memory>
 
+class QMimeData;
 class QPainter;
 
 namespace ui::exports {
@@ -26,9 +28,11 @@ struct Paper {
 };
 QSize pixelsOf(const Paper& paper); // of a PNG
 
-using Paint = std::function<void(QPainter&, QSizeF)>;
+using Paint = std::function<void(QPainter&)>;
 
 // Whole or not at all. The error is for a person.
 raft::Result<raft::Ok> write(const QString& path, const Paper& paper, const Paint& paint);
+// For the clipboard: as an image and as SVG, whatever the paper's format.
+std::unique_ptr<QMimeData> mimeDataOf(const Paper& paper, const Paint& paint);
 
 } // namespace ui::exports

@@ -25,40 +25,8 @@ namespace {
 constexpr int smallest = 200, largest = 8'000; // pixels of the layout
 constexpr std::array resolutions{96, 192, 300, 600};
 
-enum class Size { Window, Wide, Slide, A4, A5, Own };
-constexpr std::array sizes{Size::Window, Size::Wide, Size::Slide, Size::A4, Size::A5, Size::Own};
-
-QSizeF sizeOf(Size size, QSizeF window)
-{
-    switch (size) {
-    case Size::Window: return window;
-    case Size::Wide: return {1280, 720};
-    case Size::Slide: return {1024, 768};
-    case Size::A4: return {1123, 794}; // 297 × 210 mm
-    case Size::A5: return {794, 559};
-    case Size::Own: return {};
-    }
-    return {};
-}
-
-void paintMotif(QPainter& painter, const Motif& motif, QSizeF size, const Theme& theme)
-{
-    if (motif.banner.isEmpty())
-        return motif.paint(painter, size, theme);
-    const QFont font = theme.font(FontRole::SmallStrong);
-    const QRectF strip(0, 0, size.width(), QFontMetricsF(font).height() + 2 * theme.size(SizeRole::GapTiny));
-    painter.save();
-    painter.translate(0, strip.height());
-    motif.paint(painter, size - QSizeF(0, strip.height()), theme);
-    painter.restore();
-    painter.fillRect(strip, theme.color(ColorRole::Surface));
-    painter.fillRect(strip, theme.color(ColorRole::FaultSoft));
-    painter.setFont(font);
-    painter.setPen(theme.color(ColorRole::Text));
-    const double gap = theme.size(SizeRole::Gap);
-    const QString words = QFontMetricsF(font).elidedText(motif.banner, Qt::ElideRight, strip.width() - 2 * gap);
-    painter.drawText(strip.adjusted(gap, 0, -gap, 0), Qt::AlignVCenter | Qt::AlignLeft, words);
-}
+// In the order of their names. After them comes the user's own.
+constexpr std::array sizes{slideSize, QSizeF(1024, 768), QSizeF(1123, 794), QSizeF(794, 559)};
 
 } // namespace
 
@@ -82,7 +50,7 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
         m_what->addItem(QString());
     for (int i = 0; i < 3; ++i)
         m_format->addItem(QString());
-    for (std::size_t i = 0; i < sizes.size(); ++i)
+    for (std::size_t i = 0; i <= sizes.size(); ++i)
         m_size->addItem(QString());
     for (std::size_t i = 0; i < resolutions.size(); ++i)
         m_resolution->addItem(QString());
@@ -127,7 +95,7 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
         fillSizes();
         for (std::size_t i = 0; i < resolutions.size(); ++i)
             m_resolution->setItemText(static_cast<int>(i), tr("%1 dots per inch").arg(resolutions[i]));
-        m_theme->setItemText(0, tr("Light, for printing"));
+        m_theme->setItemText(0, tr("White, for slides and print"));
         m_theme->setItemText(1, tr("Same as the window"));
         m_resolutionLabel->setText(tr("Resolution"));
         m_what->setAccessibleName(tr("View to export"));
@@ -141,40 +109,45 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
         m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
     });
     takeSize();
-    connect(m_what, &QComboBox::currentIndexChanged, this, &PictureDialog::takeSize);
+    for (QComboBox* box : {m_what, m_theme})
+        connect(box, &QComboBox::currentIndexChanged, this, &PictureDialog::redraw);
     connect(m_size, &QComboBox::currentIndexChanged, this, &PictureDialog::takeSize);
     for (QDoubleSpinBox* box : {m_width, m_height})
         connect(box, &QDoubleSpinBox::valueChanged, this, &PictureDialog::sizeEdited);
-    for (QComboBox* box : {m_format, m_resolution, m_theme})
+    for (QComboBox* box : {m_format, m_resolution})
         connect(box, &QComboBox::currentIndexChanged, this, &PictureDialog::showPreview);
     takeRoom();
 }
 
 void PictureDialog::fillSizes()
 {
-    m_size->setItemText(0, tr("Same as the window"));
-    m_size->setItemText(1, tr("Slide, 16:9"));
-    m_size->setItemText(2, tr("Slide, 4:3"));
-    m_size->setItemText(3, tr("A4, landscape"));
-    m_size->setItemText(4, tr("A5, landscape"));
-    m_size->setItemText(5, tr("Custom"));
+    m_size->setItemText(0, tr("Slide, 16:9"));
+    m_size->setItemText(1, tr("Slide, 4:3"));
+    m_size->setItemText(2, tr("A4, landscape"));
+    m_size->setItemText(3, tr("A5, landscape"));
+    m_size->setItemText(4, tr("Custom"));
 }
 
 void PictureDialog::takeSize()
 {
-    const QSizeF size = sizeOf(sizes[static_cast<std::size_t>(std::max(0, m_size->currentIndex()))], motif().size);
-    if (size.isValid()) {
+    if (const auto chosen = static_cast<std::size_t>(m_size->currentIndex()); chosen < sizes.size()) {
         const QSignalBlocker quietWidth(m_width), quietHeight(m_height);
-        m_width->setValue(qRound(size.width()));
-        m_height->setValue(qRound(size.height()));
+        m_width->setValue(sizes[chosen].width());
+        m_height->setValue(sizes[chosen].height());
     }
-    showPreview();
+    redraw();
 }
 
 void PictureDialog::sizeEdited()
 {
     const QSignalBlocker quiet(m_size);
-    m_size->setCurrentIndex(static_cast<int>(sizes.size()) - 1);
+    m_size->setCurrentIndex(static_cast<int>(sizes.size()));
+    redraw();
+}
+
+void PictureDialog::redraw()
+{
+    m_figure = figureOf(motif(), {m_width->value(), m_height->value()}, m_theme->currentIndex() == 0 ? ThemeKind::Paper : m_themes.theme().kind());
     showPreview();
 }
 
@@ -202,21 +175,15 @@ Paper PictureDialog::paper() const
 {
     Paper paper;
     paper.format = static_cast<Format>(std::max(0, m_format->currentIndex()));
-    paper.size = QSizeF(m_width->value(), m_height->value());
+    paper.size = m_figure.size;
     paper.dotsPerInch = resolutions[static_cast<std::size_t>(std::max(0, m_resolution->currentIndex()))];
     paper.title = motif().title();
     return paper;
 }
 
-Theme PictureDialog::theme() const
-{
-    const Theme& now = m_themes.theme();
-    return m_theme->currentIndex() == 0 ? Theme(ThemeKind::Light, now.scale(), now.reducedMotion()) : now;
-}
-
 raft::Result<raft::Ok> PictureDialog::writeTo(const QString& path) const
 {
-    return write(path, paper(), [this](QPainter& painter, QSizeF size) { paintMotif(painter, motif(), size, theme()); });
+    return write(path, paper(), m_figure.paint);
 }
 
 void PictureDialog::showPreview()
@@ -239,7 +206,7 @@ void PictureDialog::showPreview()
     QPainter painter(&small);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(small.width() / ratio / chosen.size.width(), small.height() / ratio / chosen.size.height()); // whole pixels, to the edges
-    paintMotif(painter, motif(), chosen.size, theme());
+    m_figure.paint(painter);
     painter.end();
     m_preview->setPixmap(small);
 }

@@ -3,8 +3,7 @@
 
 #include "ui/dialogs/spokendialog.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "ui/export/paper.h"
-#include "ui/theme/theme.h"
+#include "ui/export/figure.h"
 
 #include <vector>
 
@@ -19,15 +18,6 @@ class ThemeManager;
 
 namespace exports {
 
-// Something that can be drawn on paper: one of the window's views.
-struct Motif {
-    QString id; // "cluster": kept in settings, and the proposed name of the file
-    std::function<QString()> title;
-    QSizeF size; // as it is in the window
-    std::function<void(QPainter&, QSizeF, const Theme&)> paint;
-    QString banner = {}; // stands above the picture, if there is anything to say: rules of Raft that are off
-};
-
 // What to export, as what, how large and in which theme; with a look at what will come.
 class PictureDialog : public SpokenDialog {
     Q_OBJECT
@@ -38,18 +28,19 @@ public:
     void choose(const QString& motif, Format format);
     void setPaperSize(QSizeF size);
     const Motif& motif() const;
-    Paper paper() const;
-    Theme theme() const;
+    Paper paper() const; // as large as the cropped figure
     raft::Result<raft::Ok> writeTo(const QString& path) const; // what is chosen
 
 private:
     void fillSizes();
     void takeSize();
     void sizeEdited();
+    void redraw();
     void showPreview();
 
     std::vector<Motif> m_motifs;
     ThemeManager& m_themes;
+    Figure m_figure;
     QComboBox* m_what;
     QComboBox* m_format;
     QComboBox* m_size;

@@ -214,6 +214,7 @@ void StepsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
         return;
     sequence::View view = viewOf(size, theme);
     view.hasPlayhead = false;
+    view.selected = {};
     const Sheet figure = sequence::Diagram(m_diagram).layOut(view);
     const double scale =
         std::min(size.width() / figure.width, size.height() / figure.height); // A file cannot scroll.

@@ -93,6 +93,21 @@ ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::t
     return table;
 }
 
+// The grounds are white, and the warm grays of the light theme are neutral.
+ColorTable paperTable()
+{
+    constexpr Entry neutral[] = {
+        {R::Window, 0xffffffff},    {R::Surface, 0xffffffff},  {R::Raised, 0xfff6f7f8},  {R::Sunken, 0xffffffff},
+        {R::Canvas, 0xffffffff},    {R::CanvasEdge, 0xffffffff}, {R::Hover, 0xffe9ebee}, {R::Border, 0xffd3d7dc},
+        {R::Outline, 0xff7a8088},   {R::Grid, 0xffe2e5e9},     {R::Track, 0xffd3d7dc},   {R::Link, 0xff7f858d},
+        {R::LinkFaint, 0xffbfc4cb}, {R::DownFill, 0xffe6e8eb},
+    };
+    ColorTable table = tableOf(lightRoles, lightTerms, lightFills, 0.24);
+    for (const auto& [role, value] : neutral)
+        table.roles[static_cast<std::size_t>(role)] = QColor::fromRgba(value);
+    return table;
+}
+
 } // namespace
 
 ColorTable colorTable(ThemeKind kind)
@@ -100,6 +115,8 @@ ColorTable colorTable(ThemeKind kind)
     switch (kind) {
     case ThemeKind::Light:
         return tableOf(lightRoles, lightTerms, lightFills, 0.24);
+    case ThemeKind::Paper:
+        return paperTable();
     case ThemeKind::HighContrast:
         return tableOf(highContrastRoles, darkTerms, darkFills, 0.30);
     case ThemeKind::Dark:

@@ -184,7 +184,7 @@ ThemeKind Theme::kind() const
 
 bool Theme::isDark() const
 {
-    return m_data->kind != ThemeKind::Light;
+    return m_data->kind != ThemeKind::Light && m_data->kind != ThemeKind::Paper;
 }
 
 double Theme::scale() const

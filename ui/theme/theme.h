@@ -116,7 +116,8 @@ enum class DurationRole {
     Count
 };
 
-enum class ThemeKind { Dark, Light, HighContrast };
+/// Paper is Light on pure white. It is for figures in slides and in print, and the window never wears it.
+enum class ThemeKind { Dark, Light, HighContrast, Paper };
 
 /// Every colour, size, font and duration of the program, for one kind of theme at one scale.
 /// An immutable value that is cheap to copy; safe to read from any thread.

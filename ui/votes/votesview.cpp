@@ -169,6 +169,12 @@ void VotesView::paintEvent(QPaintEvent* event)
 void VotesView::drawOn(QPainter& painter, QSizeF size, const Theme& theme)
 {
     moveTable();
+    // The race is no wider than the terms, so that a figure can be cropped to them.
+    constexpr std::size_t fewestColumns = 3;
+    const votes::Geometry whole = votes::geometryFor(m_session.shownState(), size, theme);
+    if (const std::size_t columns = std::max(m_table.size(), fewestColumns);
+        columns < whole.columns && whole.nodes <= whole.columns)
+        size.setWidth(whole.cell(columns, 0).left() + theme.size(SizeRole::Gap));
     votes::drawWhole(painter, size, m_table, m_session.shownState(), race(), theme,
                      m_following ? std::nullopt : std::optional(static_cast<std::size_t>(m_across->value())));
 }

@@ -93,7 +93,7 @@ private Q_SLOTS:
     void init() { world = std::make_unique<World>(raft::test::syntheticBusyCluster(5, 4'000, 3)); }
     void cleanup() { world.reset(); }
 
-    void aPngHasThePixelsThatWereAskedForAndAPictureInThem()
+    void aPngHasTheResolutionThatWasAskedForAndAPictureInIt()
     {
         PictureDialog dialog(world->motifs(), world->themes);
         for (const QString& motif : motifs()) {
@@ -103,7 +103,8 @@ private Q_SLOTS:
             const auto written = dialog.writeTo(path);
             QVERIFY2(written, written ? "" : written.error().message.c_str());
             const QImage image(path);
-            QCOMPARE(image.size(), QSize(2000, 1500)); // 300 dots per inch
+            QVERIFY(image.width() <= 2000 && image.height() <= 1500); // at 300 dots per inch
+            QCOMPARE(image.size(), (dialog.paper().size * 300 / 96).toSize());
             QCOMPARE(qRound(image.dotsPerMeterX() * 0.0254), 300);
             QVERIFY2(colorsIn(image) > 20, qPrintable(motif));
         }
@@ -147,7 +148,7 @@ private Q_SLOTS:
         }
     }
 
-    void aPdfHasAPageOfTheSizeThatWasAskedFor()
+    void aPdfHasAPageOfTheFiguresSize()
     {
         PictureDialog dialog(world->motifs(), world->themes);
         for (const QString& motif : motifs()) {
@@ -159,12 +160,12 @@ private Q_SLOTS:
             QVERIFY(pdf.startsWith("%PDF-"));
             const auto box = QRegularExpression(QStringLiteral("/MediaBox \\[0 0 ([0-9.]+) ([0-9.]+)\\]")).match(QString::fromLatin1(pdf));
             QVERIFY(box.hasMatch());
-            QCOMPARE(qRound(box.captured(1).toDouble()), 720); // points: ten inches by five
-            QCOMPARE(qRound(box.captured(2).toDouble()), 360);
+            QVERIFY(std::abs(box.captured(1).toDouble() - dialog.paper().size.width() * 72 / 96) <= 1); // in points
+            QVERIFY(std::abs(box.captured(2).toDouble() - dialog.paper().size.height() * 72 / 96) <= 1);
         }
     }
 
-    void theLightThemeIsForPaperWhateverTheWindowWears()
+    void aFigureIsWhiteWhateverTheWindowWears()
     {
         world->themes.setPreference(ThemePreference::Dark);
         PictureDialog dialog(world->motifs(), world->themes);
@@ -173,8 +174,30 @@ private Q_SLOTS:
             const QString path = folder.filePath(QStringLiteral("light.png"));
             QVERIFY(dialog.writeTo(path));
             const QImage image(path);
-            QVERIFY2(image.pixelColor(image.width() - 3, 3).lightness() > 200, qPrintable(motif));
+            QVERIFY2(image.pixelColor(image.width() - 3, 3) == Qt::white, qPrintable(motif));
+            const QRgb cream = Theme(ThemeKind::Light).color(ColorRole::Surface).rgb();
+            int creamy = 0;
+            for (int y = 0; y < image.height(); ++y)
+                creamy += image.pixel(image.width() / 2, y) == cream ? 1 : 0;
+            QVERIFY2(creamy < 10, qPrintable(motif)); // The edge of a shape may have any color.
         }
+    }
+
+    void aFigureIsCroppedAndItsTypeGrowsWithIt()
+    {
+        int type = 0;
+        const Motif square{{}, {}, {800, 450}, [&type](QPainter& painter, QSizeF, const Theme& theme) {
+                               type = theme.font(FontRole::Small).pixelSize();
+                               painter.fillRect(QRect(400, 200, 100, 60), Qt::black);
+                           }};
+        const Figure figure = figureOf(square, slideSize, ThemeKind::Paper);
+        QCOMPARE(type, 19);
+        QCOMPARE(figure.size, QSizeF(126, 86)); // with a margin of 13
+        QImage image(figure.size.toSize(), QImage::Format_RGB32);
+        QPainter painter(&image);
+        figure.paint(painter);
+        QCOMPARE(image.pixelColor(12, 12), QColor(Qt::white));
+        QCOMPARE(image.pixelColor(13, 13), QColor(Qt::black));
     }
 
     void whereNothingCanBeWrittenThePersonHearsWhy()
