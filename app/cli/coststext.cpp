@@ -160,14 +160,8 @@ QStringList costLines(const raft::index::RunIndex& run, raft::Time now, std::siz
     const raft::index::Costs all = costsAt(run.timeline(), run.size(), now);
     if (all.size() == 1 && all.front().failed + all.front().hanging == 0)
         return {};
-    raft::index::Costs listed = all, left;
-    if (listed.size() - 1 > maxCount) {
-        std::stable_sort(listed.begin() + 1, listed.end(),
-                         [](const Cost& one, const Cost& other) { return other.costsLessThan(one); });
-        left.assign(listed.begin() + 1 + static_cast<std::ptrdiff_t>(maxCount), listed.end());
-        listed.resize(1 + maxCount);
-        std::ranges::sort(listed, {}, &Cost::action);
-    }
+    raft::index::Costs listed = all;
+    const raft::index::Costs left = ui::why::keepCostliest(listed, maxCount);
     std::vector<CostLine> table{ui::why::titlesOfCosts()};
     const Cost* highest = all.size() > 2 ? highestOf(all) : nullptr;
     for (const Cost& cost : listed) {

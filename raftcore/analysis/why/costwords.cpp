@@ -93,6 +93,18 @@ CostLine totalOf(const raft::index::Costs& costs)
     return line;
 }
 
+raft::index::Costs keepCostliest(raft::index::Costs& costs, std::size_t maxCount)
+{
+    if (costs.size() - 1 <= maxCount)
+        return {};
+    std::stable_sort(costs.begin() + 1, costs.end(),
+                     [](const Cost& one, const Cost& other) { return other.costsLessThan(one); });
+    raft::index::Costs others(costs.begin() + 1 + static_cast<std::ptrdiff_t>(maxCount), costs.end());
+    costs.resize(1 + maxCount);
+    std::ranges::sort(costs, {}, &Cost::action);
+    return others;
+}
+
 Text nameOf(const Timeline& timeline, const raft::index::Action& action)
 {
     const auto exists = [&action](const raft::index::NodeLife& life) {

@@ -21,6 +21,8 @@ struct CostLine {
 CostLine titlesOfCosts();
 CostLine lineOf(const raft::index::Timeline& timeline, const raft::index::Cost& cost);
 CostLine totalOf(const raft::index::Costs& costs);
+// Keeps the first row and the `maxCount` actions that cost most, in their order. Returns the others.
+raft::index::Costs keepCostliest(raft::index::Costs& costs, std::size_t maxCount);
 
 Text nameOf(const raft::index::Timeline& timeline, const raft::index::Action& action);
 Text nameOf(const raft::index::Timeline& timeline, const raft::index::Cost& cost); // with its rounds
