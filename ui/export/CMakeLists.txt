@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_export COLD
   SOURCES
+    figure.cpp
+    figure.h
     film.cpp
     film.h
     filmdialog.cpp
@@ -11,6 +13,10 @@ raftarium_library(ui_export COLD
     framesink.h
     gifsink.cpp
     gifsink.h
+    handout.cpp
+    handout.h
+    handoutdialog.cpp
+    handoutdialog.h
     outputdevice.cpp
     outputdevice.h
     paper.cpp

@@ -23,6 +23,16 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Ex
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)})
         .unless(needsRun)
         .does([&] { exporter.exportPicture(); });
+    menu.action("cluster.copyPicture", "copy")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Copy picture"), QT_TRANSLATE_NOOP("app::actions", "Copies the view on the stage, as an image and as SVG."))
+        .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C)})
+        .unless(needsRun)
+        .does([&] { exporter.copyPicture(); });
+    menu.action("cluster.exportHandout", "book")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export handout…"), QT_TRANSLATE_NOOP("app::actions", "Saves the lesson, the bookmarks, or the faults and their costs as one PDF."))
+        .unless(needsRun)
+        .unless([&] { return exporter.hasHandout() ? std::nullopt : std::optional(Tr::tr("Open a lesson, add a bookmark, or inject a fault first.")); })
+        .does([&] { exporter.exportHandout(); });
     menu.action("cluster.exportFilm", "player-play")
         .words(QT_TRANSLATE_NOOP("app::actions", "Export video…"), QT_TRANSLATE_NOOP("app::actions", "Saves the run as a GIF, MP4 or WebM video."))
         .unless(needsRun)

@@ -4,11 +4,10 @@
 #include "app/page/page.h"
 #include "app/window/common/filedialogs.h"
 #include "app/window/layout/stage.h"
+#include "app/window/runs/runfigures.h"
 #include "raftcore/analysis/export/formats.h"
 #include "raftcore/files/output.h"
-#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
-#include "raftcore/trace/rulesoff.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/export/outputdevice.h"
@@ -20,9 +19,12 @@
 #include "ui/theme/thememanager.h"
 #include "ui/votes/votesview.h"
 
+#include <QClipboard>
 #include <QDialogButtonBox>
 #include <QFormLayout>
+#include <QGuiApplication>
 #include <QLineEdit>
+#include <QMimeData>
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QSettings>
@@ -32,21 +34,6 @@ namespace app {
 namespace {
 
 const QString settingFormat = QStringLiteral("export/format");
-
-// As large as in the window, where it is shown; else as it looks well.
-QSizeF sizeOf(const QWidget& view, QSizeF otherwise)
-{
-    return view.isVisible() && view.width() > 200 && view.height() > 120 ? QSizeF(view.size()) : otherwise;
-}
-
-// Of a cluster that is, or was at any time up to now, without some rules of Raft.
-QString bannerOf(const ui::Session& session)
-{
-    if (!session.isOpen())
-        return {};
-    const std::vector<std::string>& off = session.state().rulesEverOff;
-    return ui::rules::deviations(off, off.size());
-}
 
 // The events so far. A running cluster adds more, but an exporter must see the same ones in each pass.
 class RunSoFar : public raft::trace::StoreSource {
@@ -103,20 +90,29 @@ QString Exporter::askPath(const QString& title, const QString& name, const QStri
 
 std::vector<ui::exports::Motif> Exporter::motifs() const
 {
-    const QString banner = bannerOf(m_session);
+    const QString banner = m_session.isOpen() ? ruleChangesOf(m_session.state()) : QString();
+    const QSizeF room = RunFigures::roomFor(m_session.state().nodes.size());
     const auto motif = [&](const char* id, std::function<QString()> title, QSizeF size, auto* view) {
         constexpr bool hasItsOwn = std::is_same_v<decltype(view), ui::ClusterView*>;
         return ui::exports::Motif{QString::fromLatin1(id), std::move(title), size,
                                   [view](QPainter& painter, QSizeF of, const ui::Theme& theme) { view->drawOn(painter, of, theme); },
                                   hasItsOwn ? QString() : banner};
     };
-    const double rows = static_cast<double>(m_session.state().nodes.size());
-    const QSizeF logs(760, m_themes.theme().scaled(22 + 42 * rows));
-    return {motif("cluster", [] { return tr("Cluster picture"); }, sizeOf(*m_views.cluster, {1000, 700}), m_views.cluster),
-            motif("messages", [] { return tr("Messages"); }, sizeOf(*m_views.messages, {1200, 480}), m_views.messages),
-            motif("logs", [] { return tr("Logs"); }, sizeOf(*m_views.logs, logs), m_views.logs),
-            motif("votes", [] { return tr("Votes"); }, {760, std::min(1400.0, 1.2 * ui::votes::roomyHeight(m_session.state().nodes.size(), m_themes.theme()))}, m_views.votes),
-            motif("charts", [] { return tr("Charts"); }, {1000, 800}, m_views.charts)};
+    return {motif("cluster", [] { return tr("Cluster picture"); }, room, m_views.cluster),
+            motif("messages", [] { return tr("Messages"); }, room, m_views.messages),
+            motif("logs", [] { return tr("Logs"); }, room, m_views.logs),
+            motif("votes", [] { return tr("Votes"); }, room, m_views.votes),
+            motif("charts", [] { return tr("Charts"); }, {900, 560}, m_views.charts)};
+}
+
+void Exporter::copyPicture()
+{
+    using namespace ui::exports;
+    const std::vector<Motif> all = motifs();
+    const Motif& motif = *std::ranges::find(all, Stage::nameOf(m_views.stage->shown()), &Motif::id);
+    const Figure figure = figureOf(motif, slideSize, ui::ThemeKind::Paper);
+    QGuiApplication::clipboard()->setMimeData(mimeDataOf({.size = figure.size, .title = motif.title()}, figure.paint).release());
+    Q_EMIT said(tr("Copied the picture."));
 }
 
 void Exporter::exportPicture(const QString& motif)

@@ -26,7 +26,7 @@ namespace app {
 class LessonController;
 class Stage;
 
-// Takes what the window shows out of it: pictures of its views, and the run as a film, a web page or sentences.
+// Takes what the window shows out of it: pictures of its views, and the run as a handout, a film, a web page or sentences.
 class Exporter : public QObject {
     Q_OBJECT
 
@@ -45,8 +45,11 @@ public:
     void setViews(const Views& views) { m_views = views; }
     void setLessons(const LessonController* lessons) { m_lessons = lessons; }
 
-    bool isBusy() const { return m_film != nullptr || m_work.isBusy(); } // with a film, a transcript or a page
+    bool isBusy() const { return m_film != nullptr || m_work.isBusy(); } // with a handout, a film, a transcript or a page
     void exportPicture(const QString& motif = {}); // The dialog proposes it, or else the view on the stage.
+    void copyPicture(); // of the view on the stage
+    bool hasHandout() const; // There is a lesson, a bookmark or a fault.
+    void exportHandout();
     void exportFilm();
     void exportTranscript();
     void exportAs(const QString& format); // a name from raft::exportFormats()

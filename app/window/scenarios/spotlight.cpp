@@ -6,7 +6,6 @@
 #include "raftcore/scenario/director.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/session/session.h"
-#include "ui/theme/thememanager.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -235,11 +234,11 @@ void Spotlight::showIn(const WindowContext& context) const
             : std::optional(ui::ClusterView::Caption{highlight, place == Place::AtCaption, hasRows()}));
     if (!parts && highlight.empty() && majorities.empty() && !isAsking && !hidesRemarks && marked.isEmpty())
         return context.picture.setRetouch({}, {});
-    context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
-                               [*this, &context](QPainter& painter, const Picture& picture) {
-                                   draw(painter, picture, context.session.shownState(),
-                                        context.themes.theme());
-                               });
+    context.picture.setRetouch(
+        [*this](Picture& picture) { edit(picture); },
+        [*this, &context](QPainter& painter, const Picture& picture, const ui::Theme& theme) {
+            draw(painter, picture, context.session.shownState(), theme);
+        });
 }
 
 } // namespace app
