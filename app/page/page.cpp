@@ -78,11 +78,12 @@ std::string document(const std::string& title, Value::Members data, const Option
     const QString firstScript = text("start.js");
     QString script;
     for (const char* name :
-         {"film.js",     "scene.js",    "engine.js",    "placing.js",  "nodewords.js", "centers.js",
-          "cards.js",    "picture.js",  "messages.js",  "panels.js",   "logs.js",      "votemarks.js",
-          "votes.js",    "pacing.js",   "inspector.js", "commands.js", "storage.js",   "sharing.js",
-          "exercise.js", "harm.js",     "challenge.js", "position.js", "quiz.js",      "viewpoint.js",
-          "stage.js",    "sequence.js", "player.js",    "progress.js", "contents.js",  "pages.js"})
+         {"film.js",      "scene.js",    "engine.js",   "placing.js",   "nodewords.js", "centers.js",
+          "cards.js",     "picture.js",  "messages.js", "panels.js",    "answers.js",   "logs.js",
+          "votemarks.js", "votes.js",    "pacing.js",   "inspector.js", "commands.js",  "storage.js",
+          "sharing.js",   "exercise.js", "harm.js",     "challenge.js", "position.js",  "quiz.js",
+          "viewpoint.js", "stage.js",    "sequence.js", "player.js",    "progress.js",  "contents.js",
+          "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(
@@ -231,6 +232,7 @@ private:
                 continue;
             if (m_firstTitle.empty())
                 m_firstTitle = texts->of(lesson.title);
+            const ui::text::ScopedNames names(lesson.names);
             for (const std::string& variant :
                  variants) { // A lesson that fails is refused, with the engine too.
                 const auto staged = raft::page::stage(lesson, *texts, variant);

@@ -329,7 +329,7 @@ void Director::checkAnswers(CheckAt due, raft::Time at)
         }
         for (std::size_t i = 0; i < std::min(question->keys.size(), question->answers.size()); ++i) {
             const std::optional<Condition>& check = question->keys[i].check;
-            const bool isRight = i == question->right;
+            const bool isRight = question->right.contains(i);
             if (!check || holds(*check, now) == isRight)
                 continue;
             const std::string answer = filled(question->answers[i], namesIn(question->answers[i]));
@@ -396,7 +396,7 @@ std::string filled(std::string text, const std::map<std::string, std::string>& n
         for (std::size_t at = text.find(placeholder); at != std::string::npos; at = text.find(placeholder, at + who.size()))
             text.replace(at, placeholder.size(), who);
     }
-    return text;
+    return ui::text::withNames(text);
 }
 
 } // namespace raft::scenario

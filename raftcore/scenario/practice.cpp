@@ -230,7 +230,7 @@ private:
                                          "logs occur, with any current terms?")
                               .arg(name, log),
                           {PositionTr::tr("Yes"), PositionTr::tr("No")},
-                          occurrence.plan ? 0U : 1U,
+                          {occurrence.plan ? 0U : 1U},
                           occurrence.reason,
                           {{}, {}}};
         if (occurrence.plan)
@@ -250,7 +250,7 @@ private:
             PositionTr::tr("How many entries did the leader of term %1 have when it was elected?")
                 .arg(log.back()),
             {},
-            before,
+            {before},
             PositionTr::tr("The entries of term %1 begin at index %2, as %3 shows, and a leader only appends "
                            "to its log (§5.3).")
                 .arg(log.back(), before + 1, position::nameOf(node))};
@@ -312,7 +312,7 @@ private:
             step.caption = question.situation;
             step.why = question.facts;
             step.highlight = {question.node};
-            step.ask = {{}, question.text, {}, question.right, question.checks};
+            step.ask = {{}, question.text, {}, {question.right}, question.checks};
             for (const ui::quiz::Answer& answer : question.answers)
                 step.ask->answers.push_back(answer.text);
             step.ask->keys.assign(question.answers.size(), {question.checks + "\n", {}});
@@ -333,13 +333,13 @@ private:
     Question askWinners()
     {
         const Nodes winners = m_puzzle.report.electable();
-        Question question{{}, position::questionOfElection(), {}, 0, m_puzzle.report.order};
+        Question question{{}, position::questionOfElection(), {}, {}, m_puzzle.report.order};
         for (const Nodes& guess : isFormer() ? formerGuessesOfWinners(m_puzzle.report)
                                              : guessesOfWinners(m_puzzle.report, m_drawer)) {
             Nodes misjudged;
             std::ranges::set_symmetric_difference(guess, winners, std::back_inserter(misjudged));
             if (misjudged.empty())
-                question.right = question.answers.size();
+                question.right = {question.answers.size()};
             question.answers.push_back(position::namesOf(guess));
             question.keys.push_back(misjudged.empty() ? AnswerKey()
                                                       : refutedBy(lessonOfElection(logs(), misjudged.front()),
@@ -358,7 +358,7 @@ private:
                           {PositionTr::tr("Safe: no future loses it"),
                            PositionTr::tr("Open: it can be kept or lost"),
                            PositionTr::tr("Doomed: no future keeps it")},
-                          static_cast<std::size_t>(fate),
+                          {static_cast<std::size_t>(fate)},
                           fate == Fate::Open ? ui::text::twoSentences(told.keeps, told.loses) : told.argument,
                           {{}, {}, {}}};
         if (fate != Fate::Safe)

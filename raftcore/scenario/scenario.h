@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/names.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/files/limits.h"
 #include "raftcore/scenario/condition.h"
+#include "raftcore/scenario/picks.h"
 
 #include <array>
 #include <optional>
@@ -28,7 +30,7 @@ struct Expectation {
 
 struct AnswerKey {
     std::string why;                // shown to a student who picks this answer
-    std::optional<Condition> check; // what the answer predicts: must hold if it is the right one, and must not otherwise
+    std::optional<Condition> check; // what the answer predicts: must hold if it is a right one, and must not otherwise
     std::string plays{};            // a variant that refutes this answer, and is played for a student who picks it
 };
 
@@ -39,12 +41,15 @@ struct Question { // before the cluster goes on, the person predicts
     In in;
     std::string text;
     std::vector<std::string> answers;
-    std::size_t right = 0;
+    Picks right{}; // empty in the students' copy of an exercise
     std::string why;
     std::vector<AnswerKey> keys{}; // in the order of the answers; may be shorter
     CheckAt checkAt = CheckAt::End;
-    bool hasKey = true; // false in the students' copy of an exercise, where `right` means nothing
     std::string review{}; // the lesson that teaches the answer, which a wrong one marks for repetition
+    bool isMultiple = false; // Any number of answers can be picked. It does not tell how many are right.
+    std::vector<AnswerTarget> targets{}; // in the order of the answers; may be shorter
+
+    bool hasKey() const { return !right.empty(); }
 };
 
 // The panels that a lesson can ask for, and the parts of the picture that a step can show.
@@ -108,6 +113,7 @@ struct Exercise {
     std::vector<Step> solution{};
     std::vector<cluster::Planned> solutionSchedule{};
     std::uint64_t par = 0; // the number of moves of the shortest known solution; 0 = not stated
+    bool allowsWhy = false; // Why and the other judgments of the run stay on while the task is open.
 
     bool isChallenge() const; // of Break it: the only command that it allows is command::Move
 };
@@ -132,6 +138,7 @@ struct Scenario {
     std::optional<Exercise> exercise{};
     bool isPractice = false; // Its cluster, steps and variants are drawn from its seed (practice.h), and are not written.
     bool hasFormerQuestions = false; // It is a practice as releases up to 0.6.0 drew it. This is not written either.
+    ui::text::NodeNames names{};
 
     // "logs" or "votes", whichever the panels name first. It is in front until a step names a view.
     std::optional<std::string> firstView() const;

@@ -14,6 +14,7 @@
 #include "raftcore/trace/json.h"
 
 #include <algorithm>
+#include <limits>
 #include <set>
 #include <span>
 
@@ -45,7 +46,7 @@ public:
         const Json& version = *trace::find(root, "scenario");
         if (!version.IsUint64() || version.GetUint64() != 1)
             return m_lines.error(root, "scenario", ErrorText::tr("should be 1, the only format version that this program reads"));
-        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule", "panels", "exercise", "practice"});
+        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule", "panels", "names", "exercise", "practice"});
         text(root, "title", m_out.title, true);
         text(root, "about", m_out.about);
         text(root, "moral", m_out.moral);
@@ -62,11 +63,12 @@ public:
         list(root, "steps", mostSteps, [this](const Json& json) { readStep(json, m_out.steps); });
         flag(root, "practice", m_out.isPractice);
         if (m_out.isPractice)
-            only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "panels", "practice"});
+            only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "panels", "names", "practice"});
         else if (exercise != nullptr)
             readExercise(root, *exercise);
         else if (m_out.steps.empty())
             fail(root, "steps", ErrorText::tr("should be a list of at least one step"));
+        readNodeNames(root);
         for (const auto& [json, condition] : m_checks)
             checkNodes(*json, condition);
         readExpectations(root, m_out.expect);
@@ -178,7 +180,7 @@ private:
 
     void readExercise(const Json& root, const Json& json)
     {
-        only(json, {"goal", "allow", "moves", "par", "within", "hints", "questions", "seedByStudent", "forStudents", "solution", "solutionSchedule"});
+        only(json, {"goal", "allow", "moves", "par", "within", "hints", "questions", "seedByStudent", "allowWhy", "forStudents", "solution", "solutionSchedule"});
         if (!m_out.variants.empty())
             fail(root, "variants", ErrorText::tr("cannot be used in an exercise"));
         if (m_error)
@@ -205,6 +207,7 @@ private:
         number(json, "par", out.par, mostMoves);
         readWithin(json, out.within);
         flag(json, "seedByStudent", out.seedByStudent);
+        flag(json, "allowWhy", out.allowsWhy);
         list(json, "hints", mostItems, [&](const Json& item) { textItem(json, "hints", item, out.hints.emplace_back()); });
         list(json, "questions", mostItems, [&](const Json& item) { readQuestion(item, out.questions.emplace_back()); });
         list(json, "solution", mostSteps, [&](const Json& item) { readStep(item, out.solution); });
@@ -450,9 +453,29 @@ private:
         }
     }
 
+    void readNodeNames(const Json& root)
+    {
+        const Json* names = trace::find(root, "names");
+        if (names == nullptr || m_error)
+            return;
+        const Text expected = ErrorText::tr("should be an object such as %1").arg(R"({"S1":"Alice"})");
+        if (!names->IsObject())
+            return fail(root, "names", expected.toStdString());
+        for (const auto& member : names->GetObject()) {
+            const auto node = NodeId::parse(trace::viewOf(member.name));
+            if (!node || !member.value.IsString())
+                return fail(root, "names", expected.toStdString());
+            if (!m_nodes.contains(*node))
+                return fail(root, "names", ErrorText::tr("“%1” is not the id of a node").arg(node->view()).toStdString());
+            m_out.names[*node] = trace::viewOf(member.value);
+        }
+        if (const Text problem = ui::text::problemWithNames(m_out.names); !problem.isEmpty())
+            fail(root, "names", problem.toStdString());
+    }
+
     void readQuestion(const Json& json, Question& out)
     {
-        only(json, {"in", "text", "answers", "right", "why", "checkAt", "review"});
+        only(json, {"in", "text", "answers", "right", "multiple", "why", "checkAt", "review"});
         if (m_error)
             return;
         readIn(json, out.in);
@@ -461,10 +484,10 @@ private:
         text(json, "review", out.review);
         list(json, "answers", mostAnswers, [&](const Json& item) {
             AnswerKey& key = out.keys.emplace_back();
-            if (item.IsObject())
-                readAnswer(item, out.answers.emplace_back(), key);
-            else
-                textItem(json, "answers", item, out.answers.emplace_back());
+            if (!item.IsObject())
+                return textItem(json, "answers", item, out.answers.emplace_back());
+            readAnswer(item, out.answers.emplace_back(), key);
+            readTarget(item, out);
         });
         std::string when = "end";
         text(json, "checkAt", when);
@@ -472,21 +495,65 @@ private:
         if (known == checkAtNames.end())
             return fail(json, "checkAt", ErrorText::tr("should be “question”, “next-caption” or “end”"));
         out.checkAt = static_cast<CheckAt>(known - checkAtNames.begin());
-        out.hasKey = !m_out.exercise || trace::find(json, "right") != nullptr;
-        if (!out.hasKey && !m_out.exercise->isForStudents)
-            fail(json, "right", ErrorText::tr("is missing"));
-        std::uint64_t right = 0;
-        number(json, "right", right, mostAnswers);
-        out.right = static_cast<std::size_t>(right);
         if (out.answers.size() < 2)
             fail(json, "answers", ErrorText::tr("should contain at least two answers"));
-        if (out.right >= out.answers.size())
-            fail(json, "right", ErrorText::tr("should be the position of an answer, counted from 0"));
+        readRight(json, out);
+    }
+
+    void readRight(const Json& json, Question& out)
+    {
+        const Json* right = trace::find(json, "right");
+        out.isMultiple = right != nullptr && right->IsArray();
+        flag(json, "multiple", out.isMultiple);
+        const auto add = [&](const Json& item) {
+            if (!item.IsUint() || item.GetUint() >= out.answers.size())
+                return fail(json, "right", ErrorText::tr("should be the position of an answer, counted from 0"));
+            out.right.insert(item.GetUint());
+        };
+        if (right != nullptr && right->IsArray() && out.isMultiple) {
+            list(json, "right", mostAnswers, add);
+            if (out.right.empty() || out.right.size() != right->Size())
+                fail(json, "right", ErrorText::tr("should list at least one answer, and none twice"));
+        } else if (right != nullptr) {
+            add(*right);
+        } else if (!m_out.exercise && !out.isMultiple) {
+            out.right = {0};
+        } else if (!m_out.exercise || !m_out.exercise->isForStudents) {
+            fail(json, "right", ErrorText::tr("is missing"));
+        }
+    }
+
+    // Of the question's latest answer. A role such as "leader" may pass to another node while the question is open.
+    void readTarget(const Json& answer, Question& out)
+    {
+        AnswerTarget target;
+        if (const Json* node = trace::find(answer, "node")) {
+            target.node = NodeId::parse(node->IsString() ? trace::viewOf(*node) : "").value_or(NodeId());
+            if (!m_nodes.contains(target.node) && !m_names.contains(target.node))
+                fail(answer, "node", ErrorText::tr("should be a node, or a name that “as” has given to one"));
+        }
+        if (const Json* entry = trace::find(answer, "entry")) {
+            only(*entry, {"index", "term"});
+            if (m_error)
+                return;
+            std::uint64_t index = 0, term = 0;
+            number(*entry, "index", index, std::numeric_limits<std::uint32_t>::max());
+            number(*entry, "term", term, std::numeric_limits<std::uint32_t>::max());
+            if (index == 0 || !target.node.isEmpty())
+                fail(answer, "entry", ErrorText::tr("needs an “index” of 1 or more, and an answer without “node”"));
+            target = {{}, Index(index), Term(term)};
+        }
+        if (target.isEmpty())
+            return;
+        if (std::ranges::any_of(out.targets, [&](const AnswerTarget& other) { return other.overlaps(target); }))
+            fail(answer, {}, ErrorText::tr("another answer already stands for this node or entry"));
+        out.targets.resize(out.answers.size());
+        out.targets.back() = target;
     }
 
     void readAnswer(const Json& json, std::string& answer, AnswerKey& key)
     {
-        only(json, {"text", "why", "check", "plays"});
+        only(json, {"text", "node", "entry", "why", "check", "plays"});
         text(json, "plays", key.plays);
         if (!key.plays.empty() && (key.plays == standard || m_out.clusterOf(key.plays) == nullptr))
             fail(json, "plays", ErrorText::tr("should be the name of a variant"));
@@ -533,10 +600,10 @@ std::optional<std::string> Scenario::firstView() const
 
 std::vector<std::string> Scenario::variantNames() const
 {
-    std::vector<std::string> names{std::string(standard)};
+    std::vector<std::string> all{std::string(standard)};
     for (const Variant& variant : variants)
-        names.push_back(variant.name);
-    return names;
+        all.push_back(variant.name);
+    return all;
 }
 
 std::optional<std::size_t> Scenario::stepThatPlays(std::string_view variant) const
@@ -549,9 +616,9 @@ std::optional<std::size_t> Scenario::stepThatPlays(std::string_view variant) con
 
 std::vector<std::string> Scenario::offeredVariants() const
 {
-    std::vector<std::string> names = variantNames();
-    std::erase_if(names, [this](const std::string& name) { return stepThatPlays(name).has_value(); });
-    return names;
+    std::vector<std::string> all = variantNames();
+    std::erase_if(all, [this](const std::string& name) { return stepThatPlays(name).has_value(); });
+    return all;
 }
 
 const cluster::LabOptions* Scenario::clusterOf(std::string_view variant) const

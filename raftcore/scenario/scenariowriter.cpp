@@ -101,12 +101,20 @@ std::vector<std::string> written(const std::vector<Expectation>& expectations)
     return items;
 }
 
-std::string written(const std::string& answer, const AnswerKey& key)
+std::string written(const std::string& answer, const AnswerTarget& target, const AnswerKey& key)
 {
-    if (key.why.empty() && !key.check && key.plays.empty())
+    if (target.isEmpty() && key.why.empty() && !key.check && key.plays.empty())
         return quotedJson(answer);
     Object json;
     json.raw("text", quotedJson(answer));
+    json.text("node", target.node.view());
+    if (target.index != Index()) {
+        Object entry;
+        entry.raw("index", std::to_string(target.index.value()));
+        if (target.term != Term())
+            entry.raw("term", std::to_string(target.term.value()));
+        json.raw("entry", entry.json());
+    }
     json.text("why", key.why);
     if (key.check)
         json.raw("check", key.check->json);
@@ -121,10 +129,18 @@ std::string written(const Question& question)
     json.raw("text", quotedJson(question.text));
     std::vector<std::string> answers;
     for (std::size_t i = 0; i < question.answers.size(); ++i)
-        answers.push_back(written(question.answers[i], i < question.keys.size() ? question.keys[i] : AnswerKey()));
+        answers.push_back(written(question.answers[i], i < question.targets.size() ? question.targets[i] : AnswerTarget(),
+                                  i < question.keys.size() ? question.keys[i] : AnswerKey()));
     json.list("answers", answers);
-    if (question.hasKey)
-        json.raw("right", std::to_string(question.right));
+    std::vector<std::string> right;
+    for (const std::size_t position : question.right)
+        right.push_back(std::to_string(position));
+    if (question.isMultiple && right.empty())
+        json.raw("multiple", "true");
+    else if (question.isMultiple)
+        json.list("right", right);
+    else if (!right.empty())
+        json.raw("right", right.front());
     json.text("why", question.why);
     json.text("review", question.review);
     if (question.checkAt != CheckAt::End)
@@ -218,6 +234,8 @@ std::string written(const Exercise& exercise)
     json.list("questions", each(exercise.questions), newLine);
     if (exercise.seedByStudent)
         json.raw("seedByStudent", "true");
+    if (exercise.allowsWhy)
+        json.raw("allowWhy", "true");
     if (exercise.isForStudents)
         json.raw("forStudents", "true");
     json.list("solution", each(exercise.solution), newLine);
@@ -264,6 +282,11 @@ std::string toJson(const Scenario& scenario)
         add("lesson", std::to_string(scenario.lesson));
     if (scenario.panels)
         add("panels", quotedList(*scenario.panels));
+    std::string names;
+    for (const auto& [node, name] : scenario.names)
+        names += (names.empty() ? "" : ", ") + quotedJson(node.toString()) + ": " + quotedJson(name);
+    if (!names.empty())
+        add("names", "{" + names + "}");
     if (scenario.isPractice) {
         add("practice", "true");
         add("cluster", "{\"seed\": " + std::to_string(scenario.cluster.seed) + "}");

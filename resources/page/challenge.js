@@ -56,12 +56,14 @@ class ChallengePanel extends ExercisePanel {
   }
 
   hasPrediction() {
-    return typeof this.notebook.read().answers[0] === "number";
+    return (this.notebook.read().answers[0] || []).length > 0;
   }
 
   /** @param {boolean} isAsking */
   ask(isAsking) {
     this.isAsking = isAsking;
+    this.clicked = -1; // The nodes are for the moves again.
+    this.showReplies();
     this.arrange();
     scrollTo(0, 0);
   }

@@ -294,6 +294,7 @@ function followPointer(player, down) {
     sketch();
     if (up.type === "pointercancel") return;
     isAfterTap = up.pointerType !== "mouse";
+    if (!isDrag(up) && down.button === 0 && player.pickElement(target)) return;
     if (!isDrag(up) && ring && target) return player.give({do: "time-out", node: target.getAttribute("data-node")});
     if (!isDrag(up)) return player.selectElement(target);
     if (!mayDraw) return;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, Notebook, askFor, button, byId, courseVersionOf, engine, filled, go, html, kept, labels, movesOf,
-   notify, player, saveFile, sequelOf, stageLesson, visit */
+/* global Engine, Notebook, Reply, askFor, button, byId, courseVersionOf, engine, filled, go, html, kept, labels,
+   movesOf, notify, player, saveFile, sequelOf, stageLesson, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
@@ -29,7 +29,7 @@ function askForStudent(title, help, action, proceed, fixed) {
  * @param {Work} work
  */
 function summaryOf({latest, solved, answers}) {
-  const given = answers.filter(answer => answer !== null).length;
+  const given = answers.filter(picks => picks.length > 0).length;
   return [solved && labels.done, filled(labels.moves, movesOf(solved || latest).length),
     given > 0 && filled(labels.answered, given)].filter(Boolean).join(" · ");
 }
@@ -56,6 +56,9 @@ class ExercisePanel {
     this.message = Object.assign(html("p", ""), {id: "verdict"});
     this.moral = html("p", "");
     this.notes = Object.assign(html("div", ""), {id: "notes"});
+    this.wasSolved = Boolean(notebook.read().solved); // at any time
+    this.replies = exercise.questions.map(question => new Reply(question));
+    this.clicked = -1; // the question that takes the clicks on nodes and entries
     this.questions = exercise.questions.map((question, i) => this.questionPart(question, i));
     const {about, captions} = shown.story;
     const sequel = sequelOf(lesson, shown.story);
@@ -87,28 +90,72 @@ class ExercisePanel {
    * @param {number} place
    */
   questionPart(question, place) {
-    const boxes = question.answers.map(() =>
-      Object.assign(html("input", ""), {type: "radio", name: `question-${place}`, disabled: !engine}));
+    const type = question.isMultiple ? "checkbox" : "radio";
+    const boxes = question.answers.map((_, i) => Object.assign(html("input", ""),
+      {type, name: `question-${place}`, disabled: !engine, onchange: () => this.answer(i, place)}));
     const choices = boxes.map((box, i) => html("label", "", box, question.answers[i].text));
     const feedback = html("p", "feedback");
-    /** @param {number | null | undefined} answer */
-    const show = answer => {
-      boxes.forEach((box, i) => box.checked = i === answer);
-      choices.forEach(choice => choice.className = "");
-      feedback.replaceChildren();
-      if (question.right < 0 || typeof answer !== "number" || !question.answers[answer]) return;
-      const verdict = answer === question.right ? "right" : "wrong";
-      choices[answer].className = verdict;
-      feedback.append(html("b", verdict, labels[verdict]), " ", question.answers[answer].why, " ",
-        verdict === "right" ? question.why : "");
-    };
-    boxes.forEach((box, i) => box.onchange = () => {
-      if (!this.notebook.read().latest) this.notebook.keep(this.submission().file, false);
-      if (!this.notebook.answer(this.exercise.questions.map((_, k) => k === place ? i : null))) notify(labels.notKept);
-      show(i);
-      this.drawNotes();
+    const clicks = button("", () => {
+      this.clicked = this.clicked === place ? -1 : place;
+      this.showReplies();
+    }, "plain");
+    clicks.hidden = !engine || !this.replies[place].takesClicks();
+    const check = button(labels.check, () => {
+      this.replies[place].check();
+      this.showReplies();
     });
-    return {show, element: html("fieldset", "", html("legend", "question", question.text), ...choices, feedback)};
+    check.hidden = !question.isMultiple || question.right.length === 0;
+    const show = () => {
+      const reply = this.replies[place];
+      boxes.forEach((box, i) => box.checked = reply.picks.includes(i));
+      choices.forEach((choice, i) => choice.className = boxes[i].checked ? reply.markOf(i) : "");
+      feedback.replaceChildren(...reply.feedback());
+      clicks.textContent = this.clicked === place ? labels.stopClicking : labels.answerByClicking;
+      check.disabled = reply.picks.length === 0;
+    };
+    const asked = html("legend", "question", question.text,
+      ...question.isMultiple ? [" ", html("span", "why", labels.pickSeveral)] : []);
+    return {show, element: html("fieldset", "", asked, ...choices, check, " ", clicks, feedback)};
+  }
+
+  /**
+   * @param {number} place
+   * @param {number[]} [picks]
+   */
+  setPicks(place, picks) {
+    const reply = this.replies[place] = new Reply(this.exercise.questions[place], picks);
+    if (!reply.question.isMultiple) reply.check();
+  }
+
+  /** @param {number} answer */
+  answer(answer, place = this.clicked) {
+    this.replies[place].click(answer);
+    const {picks} = this.replies[place];
+    this.setPicks(place, picks);
+    if (!this.notebook.read().latest) this.notebook.keep(this.submission().file, false);
+    if (!this.notebook.answer(place, picks)) notify(labels.notKept);
+    this.drawNotes();
+    this.showReplies();
+  }
+
+  showReplies() {
+    for (const question of this.questions) question.show();
+    this.player.draw(true);
+  }
+
+  choices() {
+    return this.clicked < 0 ? [] : this.replies[this.clicked].choices();
+  }
+
+  /** A question without a key stays open, because the student can still change the answer. */
+  withholdsAnswers() {
+    return !this.exercise.allowsWhy &&
+      this.replies.some(({question, picks}) => question.right.length === 0 || picks.length === 0);
+  }
+
+  /** Why also advises moves, so it waits for the goal too. */
+  withholdsWhy() {
+    return this.withholdsAnswers() || (!this.exercise.allowsWhy && !this.wasSolved);
   }
 
   /** Shows what is in the notebook, which another tab may have changed. */
@@ -116,7 +163,10 @@ class ExercisePanel {
     if (!engine) return;
     const {answers, stamp} = this.notebook.read();
     if (this.stamp && stamp !== this.stamp) return void this.reopen();
-    this.questions.forEach((question, i) => question.show(answers[i]));
+    this.questions.forEach((question, i) => {
+      this.setPicks(i, answers[i]);
+      question.show();
+    });
     this.drawNotes();
   }
 
@@ -202,6 +252,7 @@ class ExercisePanel {
     }
     this.next.classList.toggle("unused", !isSolved);
     this.message.className = isSolved ? "right" : "wrong";
+    if (isSolved) this.wasSolved = true;
     if (isSolved === this.isSolved) return false;
     const {moral} = this.player.story;
     this.moral.replaceChildren(...isSolved && moral ? [html("b", "right", labels.takeaway), " · ", moral] : []);
@@ -216,7 +267,7 @@ class ExercisePanel {
    * @returns {{file: string, isSolved: boolean, hasMoves: boolean}}
    */
   submission(student = this.notebook.owner) {
-    const answers = this.notebook.read().answers.map(answer => answer === null ? "" : String(answer));
+    const answers = this.notebook.read().answers.map(picks => picks.join(""));
     return this.player.ask("handIn", {student, answers});
   }
 
@@ -270,7 +321,7 @@ class ExercisePanel {
     const {answers} = notebook.read();
     /** @type {(Node | string)[]} */
     const help = [this.submission().isSolved ? remark : labels.unsolved,
-      exercise.questions.every((_, i) => typeof answers[i] === "number") ? "" : labels.unanswered,
+      exercise.questions.every((_, i) => (answers[i] || []).length > 0) ? "" : labels.unanswered,
       this.courseVersion ? this.versionNote(this.courseVersion) : "",
       notebook.aside ? labels.isAside : ""];
     if (isGuest) {

@@ -9,7 +9,8 @@
  * @typedef {number[][]} Track Rows that begin with the frame from which they hold.
  *
  * @typedef {object} FilmNode
- * @property {string} name
+ * @property {string} name its id
+ * @property {string} label what the reader sees
  * @property {Track} state CSS classes, status, term, values, role, vote, 1 if its ring is a button,
  *     its note, and what only the viewer knows of it
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
@@ -53,15 +54,15 @@
  * @property {Sheet[]} [sheets] of Messages, one after the other. Only a film without an engine has them.
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
- * @typedef {{text: string, why: string, right: number, review?: string,
- *            answers: {text: string, why: string, plays?: string}[]}} Question
+ * @typedef {{text: string, why: string, right: number[], isMultiple?: boolean, review?: string, answers: {text: string,
+ *            why: string, plays?: string, node?: string, index?: number, term?: number}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], seeAs?: string, still?: Still, question?: Question, way: number[][],
  *            majorities?: string[][], sheet?: string[][], view?: string, stage?: string, messages?: Sheet}} Caption
  *     The way to it has the members of each WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
- *            keepsEntry: boolean, lines?: Deviation[]}} Exercise Only a challenge has lines.
+ *            keepsEntry: boolean, allowsWhy: boolean, lines?: Deviation[]}} Exercise Only a challenge has lines.
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
  *            returnsTo?: number, opensAt?: number, seed?: number, view?: string,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
@@ -82,6 +83,7 @@
  * @typedef {{node: string, label: string}} Mark
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed: number, isSlow: boolean, isAsking?: boolean, step?: number[],
+ *            choices?: Choice[], hasOpenHomework?: boolean,
  *            fates?: Record<string, [number, string, string][]>, viewpoint?: string, majorities?: string[][],
  *            isSelfPaced?: boolean, mark?: Mark}} Moment
  *     The speed is the chosen one, even while the run is paused. It is 0 at a step or a caption.
@@ -157,8 +159,8 @@ function extend(before, piece) {
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];
   piece.nodes.forEach((news, i) => {
     const node = film.nodes[i] ||
-      (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], overwrites: [],
-        commits: [], cells: new Map()});
+      (film.nodes[i] = {name: news.name, label: news.label, state: [], facts: [], timer: [], log: [], entries: [],
+        overwrites: [], commits: [], cells: new Map()});
     for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits"]))
       append(node[name], news[name]);
     for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The grid of all logs, and below it what the scene says about the focus. It follows ui/logs.
-/* global byId, countWhile, html, labels, newsAt, rowAt, termClass */
+/* global byId, choiceFor, countWhile, html, labels, newsAt, rowAt, termClass */
 /* exported drawLogs */
 "use strict";
 
@@ -25,6 +25,16 @@ function entryBox({film, shows}, classes, term, words = 0) {
 
 /**
  * @param {View} view
+ * @param {HTMLElement} element
+ * @param {{node?: string, index?: number, term?: number}} thing that it shows, which may be an answer
+ */
+function markChoice({choices = []}, element, thing) {
+  const choice = choices[choiceFor(choices, thing)];
+  if (choice) Object.assign(element.dataset, {choice: choice.mark});
+}
+
+/**
+ * @param {View} view
  * @param {FilmNode} node
  * @param {number[]} columns indexes of entries
  */
@@ -33,10 +43,12 @@ function logRow(view, node, columns) {
   const place = film.nodes.indexOf(node);
   const [first, last, committed, durable] = rowAt(node.log, frame);
   const [look, , ownTerm] = rowAt(node.state, frame);
-  const name = html("th", shows("roles") ? `${film.texts[look]} ${termClass(ownTerm)}` : "", node.name);
+  const name = html("th", shows("roles") ? `${film.texts[look]} ${termClass(ownTerm)}` : "", node.label);
   name.scope = "row";
   const isHearsay = film.texts[look].endsWith("hearsay");
   const row = html("tr", isHearsay ? "hearsay" : film.texts[look] === "down" ? "down" : "", name);
+  row.dataset.node = node.name;
+  markChoice(view, name, {node: node.name});
   row.classList.toggle("chosen", view.selected.node ? view.selected.node === node.name
     : strip ? strip.to === node.name : view.highlight.includes(node.name));
   const colSpan = countWhile(columns, index => index < first);
@@ -56,6 +68,7 @@ function logRow(view, node, columns) {
       entry.title = `${index}: ${film.texts[contents || 0]}\n${
         labels[isHearsay ? "hearsay" : index <= committed ? "known" : status]}`;
       Object.assign(entry.dataset, {index, node: node.name});
+      markChoice(view, entry, {index, term});
       const fate = view.fates && view.fates[node.name].find(each => each[0] === index);
       if (fate) [entry.dataset.fate, entry.title] = [fate[1], `${entry.title}\n${fate[2]}`];
     }

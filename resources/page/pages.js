@@ -431,7 +431,7 @@ function connectControls() {
   byId("stage").onpointerdown = event => player && player.stage.front === "cluster" && followPointer(player, event);
   byId("stage").oncontextmenu = event => event.preventDefault();
   byId("logs").onclick = ({target}) => player && target instanceof Element &&
-    player.selectElement(target.closest(".entry"));
+    (player.pickElement(target.closest("[data-node]")) || player.selectElement(target.closest(".entry")));
   connectVotes(() => player);
   connectDiagram(() => player);
   connectTabs(Object.values(STAGE_KEYS), "-view", name => player && player.stage.choose(name));

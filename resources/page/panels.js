@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
 /* global SHAPES, badge, countWhile, drawLogs, rowAt, seconds, svg, termClass */
-/* exported drawPanels, drawSheet, drawMarks, drawLegend, questionParts, button, notify, page, engine */
+/* exported drawPanels, drawSheet, drawMarks, drawLegend, button, notify, page, engine */
 "use strict";
 
 /** @param {string} id */
@@ -62,7 +62,7 @@ function notify(text, duration = 6000) {
 }
 
 /** @param {View} view */
-function drawSummary({film, frame, shows, isAsking, isSelfPaced, viewpoint}) {
+function drawSummary({film, frame, shows, isAsking, hasOpenHomework, isSelfPaced, viewpoint}) {
   const [leader, term, committed, violations, status, headline, reason] = rowAt(film.summary, frame);
   /** @type {(label: string, value: string | number, classes?: string) => HTMLElement} */
   const fact = (label, value, classes = "") =>
@@ -71,9 +71,9 @@ function drawSummary({film, frame, shows, isAsking, isSelfPaced, viewpoint}) {
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
   const answer = html("div", "status", html("dd", ["right", "wrong", "", "overdue"][status], film.texts[headline]),
     html("dt", "", html(engine && film.texts[reason] ? "button" : "span", "plain", film.texts[reason])));
-  answer.classList.toggle("unused", Boolean(isAsking || isSelfPaced));
+  answer.classList.toggle("unused", Boolean(isAsking || hasOpenHomework || isSelfPaced));
   update(byId("summary"),
-    shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
+    shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.label : "–", color) : "",
     shows("terms") ? fact(viewpoint ? labels.term : labels.highestTerm, term) : "",
     shows("logs") ? fact(labels.committed, committed) : "",
     violations > 0 ? fact(labels.violations, violations, "alarm") : "");
@@ -138,25 +138,4 @@ function drawLegend() {
     const icon = svg("svg", {viewBox: "-16 -16 32 32"}, badge(look, cargo, 0, true).shape);
     byId("legend").append(html("li", "t1", icon, labels[look]));
   }
-}
-
-/**
- * @param {Question} question
- * @param {number[]} picks the reader's answers so far; -1 asks for the right one
- * @param {(answer: number) => void} pick
- */
-function questionParts(question, picks, pick) {
-  const asked = html("p", "question", question.text);
-  const shown = picks.map(each => each < 0 ? question.right : each);
-  const buttons = question.answers.map((answer, i) => Object.assign(
-    button(answer.text, () => pick(i), !shown.includes(i) ? "" : i === question.right ? "right" : "wrong"),
-    {id: `answer-${i}`}));
-  const feedback = html("p", "feedback");
-  if (picks.length > 0) {
-    const latest = shown[shown.length - 1];
-    const verdict = latest === question.right ? "right" : "wrong";
-    feedback.append(picks[picks.length - 1] < 0 ? "" : html("b", verdict, labels[verdict], " "),
-      question.answers[latest].why, " ", verdict === "right" ? question.why : "");
-  }
-  return [asked, html("div", shown.includes(question.right) ? "answers" : "answers open", ...buttons), feedback];
 }

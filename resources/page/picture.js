@@ -157,7 +157,7 @@ function drawMark({film, mark}, places, stageWidth) {
  * @param {Place} place
  * @param {Element} label
  */
-function drawNode({film, frame, highlight, selected, shows, isAsking, mark}, node, place, label) {
+function drawNode({film, frame, highlight, selected, shows, isAsking, mark, choices = []}, node, place, label) {
   const [look, , term, , , , hasRingButton] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
@@ -169,6 +169,8 @@ function drawNode({film, frame, highlight, selected, shows, isAsking, mark}, nod
   const isMarked = mark && mark.node === node.name;
   if (isMarked || highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: isMarked ? "halo marked" : "halo", r: RADIUS + 9}));
+  const choice = choices.find(each => each.node === node.name);
+  if (choice && choice.mark) group.append(svg("circle", {"data-choice": choice.mark, "r": RADIUS + 8}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
     svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
   if (hasRole) group.append(drawEmblem(classes));
@@ -262,7 +264,7 @@ class Picture {
     if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
     const hasRows = shows("logs") && (isAskedFor || !this.areLogsInView);
     this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, hasRows));
-    const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
+    const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking, view.choices,
       ["roles", "terms", "votes"].map(shows), rowAt(cuts, frame), notes, view.sender, view.majorities, view.mark,
       scene.arrows, scene.seats, nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)),
       this.labels]);

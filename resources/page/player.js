@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Diagram, Narration, Picture, Quiz, Stage, Viewpoint, VotesPanel, asksMe, button,
-   byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet, engine, extend, filled,
-   go, hideMenu, html, isPhone, labels, linkToVariant, notify, progress, questionParts, recordedScene, remember, rowAt,
-   seconds, sequelOf, showMenu, visit, withoutAnswers */
+/* global COMMANDS, ChallengePanel, Diagram, Narration, Picture, Quiz, Reply, Stage, Viewpoint, VotesPanel, asksMe,
+   button, byId, choiceFor, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels, drawSheet,
+   engine, extend, filled, go, hideMenu, html, isPhone, labels, linkToVariant, notify, progress, questionParts,
+   recordedScene, remember, rowAt, seconds, sequelOf, showMenu, visit, withoutAnswers */
 /* exported Player */
 "use strict";
 
@@ -58,8 +58,9 @@ class Player {
     /** @type {Subject} */
     this.selected = {};
     this.question = -1; // of Why; -1 while it is closed
-    /** @type {number[][]} */
-    this.picks = this.captions.map(() => []);
+    /** @type {(Reply | undefined)[]} */
+    this.replies = []; // to each caption's question
+    this.forgetReplies();
     /** @type {ExercisePanel | undefined} */
     this.exercise = undefined;
     this.quiz = new Quiz(this);
@@ -341,10 +342,18 @@ class Player {
     return this.step === this.captions.length - 1;
   }
 
+  forgetReplies() {
+    this.replies = this.captions.map(({question}) => question ? new Reply(question) : undefined);
+  }
+
+  reply() {
+    return this.captions[this.step] && this.replies[this.step];
+  }
+
   hidesAnswer() {
-    const question = this.step >= 0 && this.captions[this.step].question;
-    if (question && this.told && this.frame > this.frameOf(this.captions[this.step].event)) return false; // It is past.
-    return question && question.right >= 0 && !this.picks[this.step].some(pick => pick < 0 || pick === question.right);
+    const reply = this.reply();
+    if (reply && this.told && this.frame > this.frameOf(this.captions[this.step].event)) return false; // It is past.
+    return Boolean(reply && reply.isOpen());
   }
 
   approachesQuestion() {
@@ -353,17 +362,78 @@ class Player {
       (!caption || Boolean(caption.question) || this.frame > this.frameOf(caption.event));
   }
 
-  /** @param {number} answer */
+  /**
+   * One answer is checked at once. Several wait for Check, because a verdict on each would give the others away.
+   * @param {number} answer
+   */
   pick(answer) {
-    const {question} = this.captions[this.step];
-    if (question && question.right >= 0 && this.lesson && this.picks[this.step].length === 0)
-      progress.noteAnswer(this.lesson, answer === question.right, question.review);
-    const variant = question && answer >= 0 && question.answers[answer].plays;
-    if (variant && this.lesson) return go(linkToVariant(this.lesson, this.story, {variant, step: "1"}));
-    this.picks[this.step].push(answer);
+    const reply = this.reply();
+    if (!reply || (reply.question.isMultiple && reply.isSolved)) return;
+    reply.click(answer);
+    if (reply.question.isMultiple) this.showReply();
+    else if (!this.check()) return;
+    byId(`answer-${answer}`).focus({preventScroll: reply.takesClicks()});
+  }
+
+  /** Returns false if the mistake plays another run. */
+  check() {
+    const reply = this.reply();
+    if (!reply) return false;
+    const mistake = reply.mistake();
+    this.noteReply(reply, !mistake);
+    if (mistake && mistake.plays && this.lesson) {
+      go(linkToVariant(this.lesson, this.story, {variant: mistake.plays, step: "1"}));
+      return false;
+    }
+    reply.check();
+    this.showReply();
+    return true;
+  }
+
+  reveal() {
+    const reply = this.reply();
+    if (!reply) return;
+    this.noteReply(reply, false);
+    reply.reveal();
+    this.showReply();
+  }
+
+  /**
+   * @param {Reply} reply
+   * @param {boolean} isRight
+   */
+  noteReply(reply, isRight) {
+    if (this.lesson && !reply.wasJudged) progress.noteAnswer(this.lesson, isRight, reply.question.review);
+  }
+
+  showReply() {
     this.drawStory();
     this.pause();
-    if (answer >= 0) byId(`answer-${answer}`).focus();
+  }
+
+  /** The nodes and entries that are answers now. */
+  choices() {
+    if (this.exercise) return this.exercise.choices();
+    const reply = this.reply();
+    const isShown = reply && !this.quiz.question && (this.hidesAnswer() || this.captions[this.step].time === this.time);
+    return isShown ? reply.choices() : [];
+  }
+
+  /**
+   * Returns false unless the element is a node or an entry that answers an open question.
+   * @param {Element | null} element
+   */
+  pickElement(element) {
+    const node = element && this.film.nodes.find(({name}) => name === element.getAttribute("data-node"));
+    if (!node || element.hasAttribute("data-to") || !(this.exercise || this.hidesAnswer())) return false;
+    const index = Number(element.getAttribute("data-index"));
+    const [, term] = rowAt(node.cells.get(index) || [], this.frame);
+    const ofEntry = choiceFor(this.choices(), {index, term});
+    const answer = ofEntry >= 0 ? ofEntry : choiceFor(this.choices(), {node: node.name});
+    if (answer < 0) return false;
+    if (this.exercise) this.exercise.answer(answer);
+    else this.pick(answer);
+    return true;
   }
 
   isLastOfStop() {
@@ -394,7 +464,7 @@ class Player {
     if (this.quiz.question) return this.quiz.next();
     if (!this.lesson || this.exercise) return this.takeStep(1);
     if (this.isLive) return this.returnToLesson();
-    if (this.hidesAnswer() && !this.isTurning) return this.pick(-1);
+    if (this.hidesAnswer() && !this.isTurning) return this.reveal();
     if (this.isAtLastStep()) return go(sequelOf(this.lesson, this.story).link);
     this.turn();
   }
@@ -531,8 +601,9 @@ class Player {
       : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? "" : labels.freeHelp)]
         : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
-    if (caption && caption.question && (!this.told || this.hidesAnswer()))
-      parts.push(...questionParts(caption.question, this.picks[step], answer => this.pick(answer)));
+    const reply = this.reply();
+    if (reply && (!this.told || this.hidesAnswer()))
+      parts.push(...questionParts(reply, answer => this.pick(answer), () => this.check()));
     if (isOver && !exercise) {
       this.markDone();
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
@@ -626,7 +697,8 @@ class Player {
       majorities: isAtCaption ? caption.majorities : [],
       isSelfPaced: this.isSelfPaced && (!this.isLive || Boolean(this.challenge())),
       speed, isSlow: speed <= film.style.fastestSlowMotion && film.nodes.length <= film.style.maxNodesWithLargeMessages,
-      isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
+      isAsking: this.quiz.isOpen() || (!this.exercise && this.hidesAnswer()), choices: this.choices(),
+      hasOpenHomework: Boolean(this.exercise && this.exercise.withholdsAnswers()),
       shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.story.showsValues)};
     const isOpen = Boolean(moment.isAsking);
     moment.isAsking = isOpen || this.approachesQuestion();
@@ -648,7 +720,7 @@ class Player {
       this.drawStory();
     if (hasChanged) {
       const isPractice = Boolean(this.story.seed);
-      if (marksFates && !this.animation && !view.isAsking && !isPractice && !view.viewpoint)
+      if (marksFates && !this.animation && !view.isAsking && !moment.hasOpenHomework && !isPractice && !view.viewpoint)
         view.fates = this.ask("fates");
       this.votes.follow(view);
       drawPanels(view, hasNews, this.votes.front);
@@ -663,7 +735,9 @@ class Player {
           this.checksOfMessage(isOpen));
       }
       byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
-      if (isOpen)
+      if (this.exercise && this.exercise.withholdsWhy())
+        byId("answer").replaceChildren(html("p", "why", labels.whyIsOff));
+      else if (isOpen)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
       else if (!byId("why-panel").hidden)
         drawAnswer(this.ask("why", {...this.selected, ...this.votes.subject(), question: this.question}),

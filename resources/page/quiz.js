@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Ask me: the run stops before a step, and the reader decides for the node. The engine chooses and judges the steps.
-/* global button, byId, engine, html, labels, notify, questionParts */
+/* global Reply, button, byId, engine, html, labels, notify, questionParts */
 /* exported Quiz, asksMe, isPhone */
 "use strict";
 
@@ -33,7 +33,7 @@ class Quiz {
   }
 
   replayLesson() {
-    for (const picks of this.player.picks) picks.length = 0;
+    this.player.forgetReplies();
     this.player.follow(new URLSearchParams({step: "1", ask: "1"}));
     scrollTo(0, 0);
   }
@@ -130,8 +130,10 @@ class Quiz {
     byId("player").classList.toggle("lesson", asksMe || Boolean(this.player.lesson)); // The text gets a column.
     byId("turn").hidden = !question && !this.player.lesson;
     if (!question) return false;
-    const [asked, answers] = questionParts(question, picked === undefined ? [] : [picked, -1], each => this.pick(each));
-    const verdict = picked === question.right ? "right" : "wrong";
+    const reply = new Reply(question, picked === undefined ? [] : [picked]);
+    if (picked !== undefined) reply.reveal();
+    const [asked, answers] = questionParts(reply, each => this.pick(each));
+    const verdict = picked === question.right[0] ? "right" : "wrong";
     const feedback = picked === undefined ? [] : [
       html("p", "tally", picked < 0 ? "" : html("b", verdict, labels[verdict], " "), question.tally),
       html("p", "reasons", question.why)];

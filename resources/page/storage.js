@@ -56,14 +56,14 @@ const kept = {
 
 /**
  * `latest` and `solved` are submissions. The answers are apart from them, so that giving one never replaces a run.
- * @typedef {{latest: string, solved: string, answers: (number | null)[]}} Work
+ * @typedef {{latest: string, solved: string, answers: number[][]}} Work
  *
  * `stamp` stays the same until the work is discarded or exchanged for another.
  * @typedef {Work & {owner: string, stamp: string}} KeptWork
  *
  * The engine's description of a file.
  * @typedef {{file: string, studentsCopy: string, key: string, title: string, isExercise: boolean, varies: boolean,
- *            student: string, answers: (number | null)[], attempt: string, error?: string}} Found
+ *            student: string, answers: number[][], attempt: string, error?: string}} Found
  *
  * @typedef {{key: string, same: Notebook[], similar: Notebook[]}} Shelf All notebooks for one exercise.
  */
@@ -186,7 +186,8 @@ class Notebook {
   read() {
     const empty = {owner: "", stamp: "", latest: "", solved: "", answers: []};
     try {
-      return {...empty, ...JSON.parse(kept.get(this.key) || "{}")};
+      const work = {...empty, ...JSON.parse(kept.get(this.key) || "{}")};
+      return {...work, answers: work.answers.map((/** @type {unknown} */ each) => each === null ? [] : [each].flat())};
     } catch (error) {
       return empty;
     }
@@ -198,7 +199,9 @@ class Notebook {
    */
   write(changes) {
     const work = {...this.read(), ...changes, owner: this.owner};
-    return kept.set(this.key, JSON.stringify({...work, stamp: work.stamp || newStamp()}));
+    // They are stored as in a submission, which the pages of earlier releases read too: null, 2 or [0, 2].
+    const answers = work.answers.map(picks => picks.length > 1 ? picks : picks.length > 0 ? picks[0] : null);
+    return kept.set(this.key, JSON.stringify({...work, answers, stamp: work.stamp || newStamp()}));
   }
 
   /**
@@ -207,7 +210,7 @@ class Notebook {
    */
   absorb(work) {
     const held = this.read();
-    if (held.answers.some((answer, place) => answer !== null && answer !== work.answers[place])) return false;
+    if (held.answers.some((picks, i) => picks.length > 0 && String(picks) !== String(work.answers[i]))) return false;
     /** @type {(one: string, other: string) => boolean} */
     const isSame = (one, other) => String(movesOf(one)) === String(movesOf(other));
     const [ours, theirs] = [held.solved || held.latest, work.solved || work.latest];
@@ -242,12 +245,14 @@ class Notebook {
     return this.write(isSolved ? {latest: attempt, solved: attempt} : {latest: attempt});
   }
 
-  /** @param {(number | null)[]} given questions without one keep their answers */
-  answer(given) {
+  /**
+   * @param {number} place of the question
+   * @param {number[]} picks
+   */
+  answer(place, picks) {
     const {answers} = this.read();
-    given.forEach((answer, place) => {
-      if (answer !== null) answers[place] = answer;
-    });
+    while (answers.length < place) answers.push([]);
+    answers[place] = picks;
     return this.write({answers});
   }
 

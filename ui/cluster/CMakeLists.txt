@@ -9,6 +9,7 @@ raftarium_library(ui_cluster
     cardpainting.cpp
     clients.cpp
     clients.h
+    clusterchoices.cpp
     clusterkeys.cpp
     clustermouse.cpp
     clusterpainter.cpp

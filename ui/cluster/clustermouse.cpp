@@ -53,6 +53,8 @@ void ClusterView::mousePressEvent(QMouseEvent* event)
         setCursor(Qt::ClosedHandCursor);
         return;
     }
+    if (event->modifiers() == Qt::NoModifier && m_choices.take(choiceAt(m_pressedAt)))
+        return;
     if (const auto pick = m_picker; pick && event->modifiers() == Qt::NoModifier) {
         const Subject pressed = m_picture.subjectAt(m_pressedAt);
         const auto hit = std::ranges::find_if(m_picture.nodes, [&](const picture::NodeShape& each) {
@@ -197,12 +199,12 @@ void ClusterView::finishCrown(QPointF point)
         Q_EMIT m_session.commandRefused(tr("%1 is the leader of an old term. Drag the crown of %2, the leader of term %3.")
                                             .arg(text::of(m_gestureNode), text::of(leader->id), text::of(leader->currentTerm)));
     else
-        m_actions.trigger(QStringLiteral("node.transfer"), QString(text::of(target->node))); // or it says why not
+        m_actions.trigger(QStringLiteral("node.transfer"), QString(text::id(target->node))); // or it says why not
 }
 
 void ClusterView::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (m_picker)
+    if (m_picker || m_choices.pick)
         mousePressEvent(event);
     else if (event->button() == Qt::LeftButton && m_picture.ringButtonAt(event->position()).isEmpty())
         Q_EMIT opened(m_picture.subjectAt(event->position()));

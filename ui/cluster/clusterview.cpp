@@ -77,7 +77,7 @@ void ClusterView::setShow(const picture::Show& show)
     Q_EMIT layoutChanged();
 }
 
-void ClusterView::setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay)
+void ClusterView::setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&, const Theme&)> overlay)
 {
     m_edit = std::move(edit);
     m_overlay = std::move(overlay);
@@ -425,7 +425,19 @@ void ClusterView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) con
     highlight.paused = true; // nothing moves on paper: one sees where to
     picture::ClusterPainter painting(theme);
     painting.setShapesOnly(true);
-    painting.paint(painter, picture::build(m_session.shownState(), lookAt(size, theme)), highlight, 1);
+    picture::Look look = lookAt(size, theme);
+    look.isAsking = m_session.hasStops();
+    if (m_caption && !m_caption->nodes.empty() && m_session.viewpoint().isEmpty())
+        look.focus = scene::Focus{scene::Focus::Source::Sentence, m_caption->nodes};
+    look.hasRows = m_show.logs || !m_caption || m_caption->hasRows.value_or(true);
+    picture::Picture picture = picture::build(m_session.shownState(), look);
+    for (picture::NodeShape& node : picture.nodes)
+        node.showsRingButton = false;
+    if (m_edit)
+        m_edit(picture);
+    painting.paint(painter, picture, highlight, 1);
+    if (m_overlay)
+        m_overlay(painter, picture, theme);
 }
 
 void ClusterView::paintEvent(QPaintEvent* event)
@@ -452,7 +464,8 @@ void ClusterView::paintEvent(QPaintEvent* event)
     QPainter painter(this);
     m_painter.paintParts(painter, isMotion ? event->region() : QRegion(event->rect()), m_picture, highlight, devicePixelRatioF());
     if (m_overlay)
-        m_overlay(painter, m_picture);
+        m_overlay(painter, m_picture, m_themes.theme());
+    paintChoices(painter);
     if (!m_session.isOpen())
         paintNothing(painter);
     if (m_gesture == Gesture::KeyMove)

@@ -7,6 +7,7 @@
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/knownplaces.h"
 #include "ui/cluster/picture.h"
+#include "ui/theme/choices.h"
 #include "ui/theme/focusframe.h"
 
 #include <QPointer>
@@ -34,6 +35,7 @@ public:
     const picture::Picture& shownPicture() const { return m_picture; }
     const picture::Show& shown() const { return m_show; }
     void setShow(const picture::Show& show);
+    void setPresenting(bool isPresenting) { m_isPresenting = isPresenting; } // A node's menu is short then.
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
     const picture::Layout& layoutOfNodes() const { return m_layout; }
     void setArrangement(picture::Arrangement arrangement);
@@ -68,10 +70,11 @@ public:
     void mirror(ClusterView* original);
 
     // For lessons: `edit` changes each picture before it is drawn, and `overlay` draws on top. Either may be empty.
-    void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay);
+    void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&, const Theme&)> overlay);
 
     // While it is set, a click on a node calls it instead of selecting the node.
     void setNodePicker(std::function<void(const raft::NodeId&)> picker) { m_picker = std::move(picker); }
+    void setChoices(Choices choices);
 
     // For the keyboard: what else can be done with the pointer.
     void beginMoving();              // the chosen node, with the arrow keys
@@ -148,6 +151,8 @@ private:
     picture::Picture rebuild(); // returns the picture that it replaces
     void paintHint(QPainter& painter, const QString& words) const;
     bool moveByKey(int key, bool finely);
+    void paintChoices(QPainter& painter) const;
+    std::optional<std::size_t> choiceAt(QPointF point) const;
     void paintNothing(QPainter& painter) const;
     void onSelectionChanged();
     QRect rectOfChosen() const;
@@ -159,6 +164,7 @@ private:
     const picture::FrameShape* frameToEnter(Gesture gesture, QPointF point) const; // for the dragged node; null if it stays
     void finishCrown(QPointF point);
     void addWhy(QMenu* menu, const Subject& subject);
+    void showNodeMenu(const raft::NodeId& node, QPoint global);
     void showPacketMenu(const PacketRef& packet, QPoint global);
     void showLinkMenu(const LinkRef& link, QPoint global);
     bool showFrameMenu(QPointF point, QPoint global); // false if there is no data center
@@ -177,8 +183,9 @@ private:
     picture::Picture m_picture;
     mutable scene::NewsReader m_news;
     std::function<void(const raft::NodeId&)> m_picker;
+    Choices m_choices;
     std::function<void(picture::Picture&)> m_edit;
-    std::function<void(QPainter&, const picture::Picture&)> m_overlay;
+    std::function<void(QPainter&, const picture::Picture&, const Theme&)> m_overlay;
     mutable std::optional<std::uint64_t> m_badgesAfter; // the event after which m_badges were worded
     mutable QStringList m_badges;
     QRegion m_moved; // since the last paint, if nothing else changed
@@ -207,6 +214,7 @@ private:
     QPolygonF m_line;
     FocusFrame m_focusFrame;
     bool m_awaitsProgram = false;
+    bool m_isPresenting = false;
 };
 
 } // namespace ui

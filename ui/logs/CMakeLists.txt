@@ -4,6 +4,7 @@ raftarium_library(ui_logs COLD
     cellsprites.cpp
     cellsprites.h
     focuspainting.cpp
+    logschoices.cpp
     logsfates.cpp
     logsgeometry.cpp
     logsgeometry.h

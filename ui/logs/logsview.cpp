@@ -217,13 +217,17 @@ scene::Scene LogsView::sceneNow() const
 {
     if (!m_session.isOpen())
         return {};
-    if (m_scene)
-        return m_scene();
+    return m_scene ? m_scene() : sceneWith(focusIn(m_session));
+}
+
+scene::Scene LogsView::sceneWith(std::optional<scene::Focus> focus) const
+{
     const double rate = rateOfScene(m_session);
     scene::Viewing viewing;
     viewing.playhead = m_session.playhead();
     viewing.isSlow = rate <= scene::fastestSlowMotion;
-    viewing.focus = focusIn(m_session);
+    viewing.focus = std::move(focus);
+    viewing.isAsking = m_session.hasStops();
     viewing.news = m_news.at(*m_session.trace(), m_session.shownState(), viewing.playhead, rate);
     viewing.logs = room();
     viewing.header = &m_session.header();
@@ -261,8 +265,9 @@ void LogsView::paintEvent(QPaintEvent*)
     const Theme& theme = m_theme;
     m_sprites.use(theme, m_measures, viewport()->devicePixelRatioF());
     const scene::Scene scene = sceneNow();
-    logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered()}, &m_sprites)
-        .draw(layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value(), scene));
+    const logs::Layout layout = layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value(), scene);
+    logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered()}, &m_sprites).draw(layout);
+    paintChoices(painter, layout);
     m_showsNews = !scene.news.isEmpty() || scene.strip;
     if (logs::lastIndexOf(m_session.shownState()).isZero() && m_session.viewpoint().isEmpty())
         drawEmpty(painter);
@@ -286,7 +291,9 @@ void LogsView::drawEmpty(QPainter& painter) const
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& usual) const
 {
     const Theme theme(usual.kind(), scaleFor(size, usual), usual.reducedMotion());
-    const scene::Scene scene = sceneNow();
+    scene::Scene scene = sceneNow();
+    if (scene.focus.source == scene::Focus::Source::User) // A figure shows no selection and no pointer.
+        scene = sceneWith(std::nullopt);
     logs::Contents shown = contents();
     shown.hasFooter = scene.strip || !scene.logNotes.empty();
     logs::Measures measures = logs::measuresFor(shown, theme, size, m_zoom);
@@ -300,7 +307,10 @@ void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& usual) const
     const double column = m_following ? most : std::min(most, std::floor(horizontalScrollBar()->value() / m_measures.pitch()));
     painter.save();
     painter.scale(share, share);
-    logs::LogsPainter(painter, theme, measures, room, {}).draw(layOut(measures, room, column * pitch, 0, scene));
+    logs::Layout layout = layOut(measures, room, column * pitch, 0, scene);
+    // The numbers of empty columns would keep a figure from being cropped. The first of them may have a mark of nextIndex.
+    std::erase_if(layout.ticks, [last = scene.marks.empty() && !scene.strip ? shown.last : shown.last.next()](const auto& tick) { return tick.first > last; });
+    logs::LogsPainter(painter, theme, measures, room, {}).draw(layout);
     painter.restore();
 }
 
@@ -310,7 +320,10 @@ void LogsView::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() != Qt::LeftButton)
         return;
-    m_session.select(layoutNow().subjectAt(event->position(), m_measures));
+    const Subject pressed = layoutNow().subjectAt(event->position(), m_measures);
+    if (event->modifiers() == Qt::NoModifier && m_choices.take(choiceOf(pressed)))
+        return;
+    m_session.select(pressed);
     if (const auto* node = std::get_if<NodeRef>(&m_session.selected()); node && m_session.hasChosenViewpoint() && event->position().x() < m_measures.labelWidth)
         m_session.seeAs(node->node);
 }

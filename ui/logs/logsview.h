@@ -6,6 +6,7 @@
 #include "ui/accessible/items.h"
 #include "ui/logs/cellsprites.h"
 #include "ui/logs/logsgeometry.h"
+#include "ui/theme/choices.h"
 #include "ui/theme/focusframe.h"
 #include "ui/theme/wheelturn.h"
 
@@ -40,6 +41,7 @@ public:
     bool marksFates() const { return m_marksFates; }
     void setMarksFates(bool marks);
     void setWithheld(bool isWithheld); // The marks could answer a lesson's question.
+    void setChoices(Choices choices);
     void setPlain(bool isPlain);       // for a beginner, who has not met the indexes yet
     void setMagnified(bool isMagnified); // Its rows, cells and type then grow with its room.
     // The picture and the logs share one scene, and with it one focus. Without a source, the logs make their own.
@@ -106,12 +108,15 @@ private:
     QString explainSnapshot(const raft::NodeId& id) const;
     QString explainMark(const logs::Layout& layout, QPointF point) const; // one that cannot be selected; empty if there is none
     scene::Scene sceneNow() const;
+    scene::Scene sceneWith(std::optional<scene::Focus> focus) const;
     bool hasFooter() const;
     logs::Contents contents() const;
     logs::Layout layoutNow() const;
     logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY, const scene::Scene& scene) const;
     void addFates(logs::Layout& layout) const;
     static QString fateWords(const logs::Layout& layout, const EntryRef& entry); // a line for a tool tip, if it has a mark
+    void paintChoices(QPainter& painter, const logs::Layout& layout) const;
+    std::optional<std::size_t> choiceOf(const Subject& subject) const;
     void moveSelection(int columns, int rows);
 
     Session& m_session;
@@ -130,6 +135,7 @@ private:
     bool m_marksFates = false, m_isWithheld = false, m_isPlain = false;
     bool m_following = true;
     bool m_hasFollowedRepair = false; // away from the end of the logs
+    Choices m_choices;
     FocusFrame m_focusFrame;
 };
 

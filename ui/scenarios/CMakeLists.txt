@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_scenarios COLD
   SOURCES
+    answering.cpp
+    answering.h
     changedlines.cpp
     changedlines.h
     chapterlist.cpp

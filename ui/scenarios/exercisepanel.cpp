@@ -5,6 +5,7 @@
 #include "ui/theme/kind.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QLabel>
 #include <QMouseEvent>
 #include <QPushButton>
@@ -35,10 +36,10 @@ QLabel* addLine(QWidget* column, const QString& text = {})
     return label;
 }
 
-// The text of a radio button, which cannot wrap its own.
+// The text of a radio button or a check box, which cannot wrap its own.
 class AnswerLabel : public QLabel {
 public:
-    explicit AnswerLabel(QRadioButton& button)
+    explicit AnswerLabel(QAbstractButton& button)
         : QLabel(button.accessibleName(), button.parentWidget())
         , m_button(button)
     {
@@ -50,7 +51,7 @@ protected:
     void mousePressEvent(QMouseEvent*) override { m_button.click(); }
 
 private:
-    QRadioButton& m_button;
+    QAbstractButton& m_button;
 };
 
 } // namespace
@@ -89,6 +90,7 @@ ExercisePanel::ExercisePanel(ThemeManager& themes, QWidget* parent) : LessonBar(
 void ExercisePanel::reset(Answers answers)
 {
     m_answers = std::move(answers);
+    m_sheet.questions.clear(); // They are not those that these answers belong to.
     m_hintsShown = 0;
     m_ask->setChecked(false);
 }
@@ -101,6 +103,10 @@ void ExercisePanel::setSheet(Sheet sheet)
         qDeleteAll(column->findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
     for (const QString& part : m_sheet.goal)
         addLine(m_goal, part);
+    m_controls.clear();
+    const auto takesClicks = [](const Question& question) { return !question.targets.empty(); };
+    m_clicked = static_cast<std::size_t>(std::ranges::find_if(m_sheet.questions, takesClicks)
+                                         - m_sheet.questions.begin());
     for (std::size_t i = 0; i < m_sheet.questions.size(); ++i)
         addQuestion(i);
     refresh();
@@ -112,34 +118,90 @@ void ExercisePanel::addQuestion(std::size_t index)
     QWidget* column = newColumn(m_questions);
     m_questions->layout()->addWidget(column);
     addLine(column, question.text);
-    QLabel* feedback = addLine(column);
-    feedback->hide();
-    for (int i = 0; i < question.answers.size(); ++i) {
-        auto* choice = new QRadioButton(column);
-        choice->setAccessibleName(question.answers[i]);
+    QuestionControls& controls = m_controls.emplace_back();
+    controls.instruction = addLine(column);
+    setKind(controls.instruction, "muted");
+    auto* rows = qobject_cast<QBoxLayout*>(column->layout());
+    for (std::size_t i = 0; const QString& answer : question.answers) {
+        QAbstractButton* choice = nullptr;
+        if (question.isMultiple)
+            choice = new QCheckBox(column);
+        else
+            choice = new QRadioButton(column);
+        choice->setAccessibleName(answer);
         auto* row = new QHBoxLayout;
         row->addWidget(choice);
         row->addWidget(new AnswerLabel(*choice), 1);
-        static_cast<QBoxLayout*>(column->layout())->insertLayout(i + 1, row);
-        connect(choice, &QRadioButton::clicked, this, [this, index, i, feedback, question] {
-            if (const auto chosen = static_cast<std::size_t>(i);
-                std::exchange(m_answers[index], chosen) != chosen)
-                Q_EMIT answered();
-            const QString why = question.explanations.value(i);
-            feedback->setText(i == question.right
-                                  ? tr("Correct. %1", "the explanation")
-                                        .arg((why + QLatin1Char(' ') + question.why).trimmed())
-                                  : tr("Not quite. %1", "the explanation").arg(why));
-            setKind(feedback, i == question.right ? "good" : "muted");
-            feedback->setVisible(question.right >= 0);
-            QTimer::singleShot(0, feedback, [this, feedback] {
-                if (feedback->isVisible())
-                    m_scroll->ensureWidgetVisible(feedback, 0, 0);
-            });
-        });
-        if (m_answers[index] == static_cast<std::size_t>(i))
-            choice->click();
+        rows->addLayout(row);
+        connect(choice, &QAbstractButton::clicked, this,
+                [this, index, position = i++] { pick(index, position); });
+        controls.answers << choice;
     }
+    if (question.isMultiple && !question.right.empty()) {
+        controls.check = new QPushButton(tr("Check", "the picked answers"), column);
+        controls.check->setFocusPolicy(Qt::TabFocus);
+        rows->addWidget(controls.check, 0, Qt::AlignLeft);
+        connect(controls.check, &QPushButton::clicked, this, [this, index] { showFeedback(index); });
+    }
+    controls.feedback = addLine(column);
+    controls.feedback->hide();
+    showPicks(index);
+    if (!question.isMultiple)
+        showFeedback(index);
+}
+
+void ExercisePanel::pick(std::size_t index, std::size_t answer)
+{
+    const Question& question = m_sheet.questions[index];
+    const Picks before = std::exchange(m_answers[index], afterClick(question, m_answers[index], answer));
+    if (!question.targets.empty())
+        m_clicked = index;
+    for (std::size_t i = 0; i < m_controls.size(); ++i)
+        showPicks(i);
+    if (question.isMultiple)
+        m_controls[index].feedback->hide();
+    else
+        showFeedback(index);
+    if (m_answers[index] != before)
+        Q_EMIT answered();
+}
+
+void ExercisePanel::showPicks(std::size_t index)
+{
+    const QuestionControls& controls = m_controls[index];
+    for (std::size_t i = 0; QAbstractButton* choice : controls.answers)
+        choice->setChecked(m_answers[index].contains(i++));
+    controls.instruction->setText(instructionFor(m_sheet.questions[index], index == m_clicked));
+    controls.instruction->setVisible(!controls.instruction->text().isEmpty());
+    if (controls.check != nullptr)
+        controls.check->setEnabled(!m_answers[index].empty());
+}
+
+void ExercisePanel::showFeedback(std::size_t index)
+{
+    const Question& question = m_sheet.questions[index];
+    if (question.right.empty() || m_answers[index].empty())
+        return;
+    const bool isRight = m_answers[index] == question.right;
+    const QString mistake = question.explanations.value(firstMistake(question, m_answers[index]));
+    QLabel* feedback = m_controls[index].feedback;
+    feedback->setText(isRight ? tr("Correct. %1", "the explanation").arg(solutionOf(question))
+                              : tr("Not quite. %1", "the explanation").arg(mistake));
+    setKind(feedback, isRight ? "good" : "muted");
+    feedback->show();
+    QTimer::singleShot(0, feedback, [this, feedback] {
+        if (feedback->isVisible())
+            m_scroll->ensureWidgetVisible(feedback, 0, 0);
+    });
+}
+
+Choices ExercisePanel::choices()
+{
+    if (!areQuestionsShown() || m_clicked >= m_sheet.questions.size())
+        return {};
+    Choices choices = choicesOf(m_sheet.questions[m_clicked], m_answers[m_clicked], false);
+    choices.pick = [this](std::size_t answer) { pick(m_clicked, answer); };
+    return choices;
 }
 
 void ExercisePanel::setStatus(const Status& status)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "ui/scenarios/answering.h"
 #include "ui/scenarios/lessonbar.h"
-#include "ui/scenarios/story.h"
 
+class QAbstractButton;
 class QScrollArea;
 
 namespace ui::scenarios {
@@ -15,7 +16,7 @@ class ExercisePanel : public LessonBar {
 public:
     struct Sheet {
         QStringList goal, hints;
-        std::vector<Question> questions; // `right` is negative without an answer key
+        std::vector<Question> questions;
     };
     struct Status {
         QString task;
@@ -24,7 +25,7 @@ public:
         const char* kind = "muted"; // of the message, for setKind()
         friend bool operator==(const Status&, const Status&) = default;
     };
-    using Answers = std::vector<std::optional<std::size_t>>;
+    using Answers = std::vector<Picks>;
 
     ExercisePanel(ThemeManager& themes, QWidget* parent);
 
@@ -34,6 +35,7 @@ public:
     const Answers& answers() const { return m_answers; }
     void showQuestions(bool areShown);
     [[nodiscard]] bool areQuestionsShown() const;
+    Choices choices(); // of the question that takes clicks, while the questions are shown
     void addAround(QWidget* above,
                    const QList<QWidget*>& below); // the texts; one of those below is shown at a time
 
@@ -45,12 +47,24 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    struct QuestionControls {
+        QList<QAbstractButton*> answers{};
+        QLabel *instruction = nullptr, *feedback = nullptr;
+        QPushButton* check = nullptr; // if the question takes several answers, and has a key
+    };
+
     void addQuestion(std::size_t index);
+    void pick(std::size_t index, std::size_t answer);
+    void showPicks(std::size_t index);
+    void showFeedback(std::size_t index);
     void refresh();
 
     Sheet m_sheet;
     Status m_status;
     Answers m_answers;
+    std::vector<QuestionControls> m_controls;
+    std::size_t m_clicked =
+        0; // the question that takes the clicks on nodes and entries; past the last if none can
     int m_hintsShown = 0;
     QScrollArea* m_scroll;
     QWidget *m_goal, *m_questions;

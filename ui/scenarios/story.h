@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/consensus/types.h"
+#include "raftcore/scenario/picks.h"
 
 #include <QImage>
 #include <QMap>
@@ -21,13 +21,18 @@ struct Expected {
     friend bool operator==(const Expected&, const Expected&) = default;
 };
 
+using raft::scenario::AnswerTarget;
+using raft::scenario::Picks;
+
 struct Question { // the person predicts
     QString text;
     QStringList answers;
-    int right = 0;
+    Picks right; // empty without an answer key
     QString why;
     QStringList explanations{}; // one for each answer; may be empty
     QStringList refutations{};  // likewise: the variant that is played for the answer
+    std::vector<AnswerTarget> targets{}; // likewise: the node or entry that the answer stands for
+    bool isMultiple = false;             // Any number of answers can be picked.
     friend bool operator==(const Question&, const Question&) = default;
 };
 

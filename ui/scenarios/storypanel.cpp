@@ -38,9 +38,9 @@ constexpr double captionScale = 1.4; // of the heading: it is read from the last
 constexpr int nextWidth = 160; // for the labels of the course, in each language
 constexpr int barHeight = 168; // for the longest question of the course, with its answers
 
-bool isSolutionShown(const Question& question, int chosen)
+QString askedWords(const Question& question)
 {
-    return chosen == question.right || (chosen >= 0 && question.explanations.value(chosen).isEmpty());
+    return (question.text + u' ' + instructionFor(question, false)).trimmed(); // The bar has no line to spare.
 }
 
 QFont enlarged(QFont font, double scale)
@@ -161,7 +161,8 @@ void StoryPanel::setStory(Story story)
 {
     m_story = std::move(story);
     m_position = {};
-    m_asked = m_chosen = -1;
+    m_asked = -1;
+    m_reply = {};
     m_scroll->verticalScrollBar()->setValue(0);
     tell();
 }
@@ -176,7 +177,7 @@ void StoryPanel::retell(Story story)
 void StoryPanel::showTitle()
 {
     const bool isStory = m_position.place == Place::Story;
-    const bool showsNotice = !m_notice.isEmpty() && (m_lead == Lead::Lesson || m_isPresenting);
+    const bool showsNotice = !m_notice.isEmpty() && m_lead == Lead::Lesson && !m_isPresenting; // A presenter has a line for it.
     const ColorRole ofNotice = m_isNoticeProblem ? ColorRole::Fault : ColorRole::Text;
     color(m_title, m_themes.theme().color(showsNotice ? ofNotice : ColorRole::TextMuted));
     if (showsNotice)
@@ -201,7 +202,7 @@ void StoryPanel::setPosition(const Position& position)
     const bool onlyRuns = position.caption == m_position.caption && position.place == m_position.place;
     m_position = position;
     if (!onlyRuns) {
-        m_chosen = -1;
+        m_reply = {};
         m_scroll->verticalScrollBar()->setValue(0);
     }
     tell();
@@ -305,7 +306,24 @@ void StoryPanel::setEndings(std::vector<Variant> endings)
 bool StoryPanel::hasOpenQuestion() const
 {
     const Caption* caption = m_position.place == Place::Story ? present() : nullptr;
-    return caption && caption->question && !m_isAway && !isSolutionShown(*caption->question, m_chosen);
+    return caption && caption->question && !m_isAway && !isSolutionShown(*caption->question);
+}
+
+// A mistake with its own explanation leaves the student another try.
+bool StoryPanel::isSolutionShown(const Question& question) const
+{
+    return m_reply.stage == Reply::Stage::Revealed
+        || (m_reply.stage == Reply::Stage::Checked && question.explanations.value(firstMistake(question, m_reply.picks)).isEmpty());
+}
+
+Choices StoryPanel::choices()
+{
+    if (m_asked < 0 || m_isAway || (m_position.hasLeftCaption && !hasOpenQuestion()))
+        return {};
+    Choices choices = choicesOf(*present()->question, m_reply.picks, !hasOpenQuestion());
+    if (hasOpenQuestion())
+        choices.pick = [this](std::size_t answer) { pick(answer); };
+    return choices;
 }
 
 bool StoryPanel::withholdsAnswer() const
@@ -324,11 +342,12 @@ void StoryPanel::setPresenting(bool isPresenting)
 
 bool StoryPanel::revealAnswer()
 {
-    if (m_asked < 0 || isSolutionShown(*present()->question, m_chosen))
+    if (m_asked < 0 || isSolutionShown(*present()->question))
         return false;
-    answer(present()->question->right);
-    m_isRevealed = true;
+    m_reply.stage = Reply::Stage::Revealed;
+    m_reply.wasJudged = true;
     tell();
+    scrollToVerdict();
     return true;
 }
 
@@ -391,19 +410,21 @@ void StoryPanel::tell()
     const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
+    const bool steps = m_isPresenting && !isStory;
     m_previous->setText(tr("Back"));
-    m_previous->setToolTip(tr("Previous caption"));
+    m_previous->setToolTip(steps ? QString() : tr("Previous caption"));
     m_handOver->setText(m_lead == Lead::Lesson ? tr("Take over") : tr("Back to the lesson"));
     m_handOver->setToolTip(m_lead == Lead::Lesson ? tr("Shows the toolbar and the play bar, so that you can try your own ideas.") : QString());
     m_close->setToolTip(m_story.isOneQuestion ? tr("Stop asking") : tr("End the lesson"));
     m_close->setAccessibleName(m_close->toolTip());
-    m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
-    m_next->setToolTip(leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
+    m_next->setText(steps ? tr("Step") : leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
+    m_next->setToolTip(steps || leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
     m_next->setEnabled(!leaves || !m_onward.isEmpty());
     showBody();
     const bool wasWithheld = std::exchange(m_wasWithheld, withholdsAnswer());
     if (std::exchange(m_wasOpen, hasOpenQuestion()) != hasOpenQuestion() || wasWithheld != m_wasWithheld)
         Q_EMIT questionChanged();
+    Q_EMIT choicesChanged();
 }
 
 void StoryPanel::showBody()
@@ -444,81 +465,128 @@ QString StoryPanel::takeawayWords(const Story& story)
 
 QString StoryPanel::revealedWords(const Question& question)
 {
-    const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
-    return tr("The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution);
+    QStringList right;
+    for (const std::size_t each : question.right)
+        right << question.answers.value(static_cast<qsizetype>(each));
+    if (right.size() == 1)
+        return tr("The answer is “%1”. %2", "the right answer, its explanation").arg(right.front(), solutionOf(question));
+    return tr("The right answers are: %1. %2", "a list, its explanation").arg(right.join(QStringLiteral(" · ")), solutionOf(question));
 }
 
 void StoryPanel::showQuestion(const Caption* caption)
 {
     const bool asks = caption && caption->question;
     m_question->setVisible(asks);
-    m_answers->setVisible(asks && !(m_isRevealed && m_chosen >= 0));
-    m_verdict->setVisible(asks && m_chosen >= 0);
+    m_answers->setVisible(asks && m_reply.stage != Reply::Stage::Revealed);
+    m_verdict->setVisible(asks && m_reply.stage != Reply::Stage::Picking);
     if (!asks) {
         m_asked = -1;
         return;
     }
     const Question& question = *caption->question;
-    m_question->setText(question.text);
-    if (m_asked != m_position.caption) {
-        m_asked = m_position.caption;
-        qDeleteAll(m_answers->findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly));
-        while (QLayoutItem* item = m_answers->layout()->takeAt(0))
-            delete item;
-        for (int i = 0; i < question.answers.size(); ++i) {
-            auto* choice = new QPushButton(m_answers); // fitAnswers() sets the text
-            choice->setAccessibleName(question.answers[i]);
-            choice->setFocusPolicy(Qt::TabFocus);
-            choice->setCheckable(true);
-            setKind(choice, "pill");
-            connect(choice, &QPushButton::clicked, this, [this, i] {
-                if (m_chosen < 0)
-                    Q_EMIT judged(i == present()->question->right);
-                answer(i);
-                Q_EMIT answered(i);
-            });
-            m_answers->layout()->addWidget(choice);
-            choice->show(); // at once: it counts for the height
-        }
-    }
-    const auto choices = m_answers->findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
-    for (int i = 0; i < choices.size(); ++i) {
-        choices[i]->setChecked(i == m_chosen);
-        setKind(choices[i], hasOpenQuestion() && i != m_chosen ? "answer" : "pill");
-        if (i == question.right && isSolutionShown(question, m_chosen))
-            choices[i]->setIcon(themedIcon(QStringLiteral("check"), m_themes, ColorRole::Good));
+    const bool isSolved = isSolutionShown(question);
+    m_question->setText(isSolved ? question.text : askedWords(question));
+    if (std::exchange(m_asked, m_position.caption) != m_position.caption)
+        makeAnswers(question);
+    for (std::size_t i = 0; QPushButton* choice : std::as_const(m_choices)) {
+        const bool isPicked = m_reply.picks.contains(i);
+        const bool isRight = question.right.contains(i++);
+        choice->setChecked(isPicked);
+        setKind(choice, hasOpenQuestion() && isPicked == question.isMultiple ? "answer" : "pill");
+        if (isRight && isSolved)
+            choice->setIcon(themedIcon(QStringLiteral("check"), m_themes, ColorRole::Good));
+        else if (isPicked && (isSolved || !question.isMultiple))
+            choice->setIcon(themedIcon(QStringLiteral("x"), m_themes, ColorRole::Fault));
         else
-            choices[i]->setIcon(i == m_chosen ? themedIcon(QStringLiteral("x"), m_themes, ColorRole::Fault) : QIcon());
+            choice->setIcon({});
     }
-    if (m_chosen < 0)
-        return;
-    const bool isRight = m_chosen == question.right;
-    // A wrong answer with its own explanation leaves the student another try.
-    const QString explanation = question.explanations.value(m_chosen);
-    const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
-    if (m_isRevealed)
-        m_verdict->setText(revealedWords(question));
-    else if (isRight)
-        m_verdict->setText(tr("Correct. %1", "the explanation").arg(solution));
-    else if (explanation.isEmpty())
-        m_verdict->setText(tr("Not quite. The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution));
-    else
-        m_verdict->setText(tr("Not quite. %1 Try again.", "why the answer is wrong").arg(explanation));
-    color(m_verdict, m_themes.theme().color(isRight ? ColorRole::Good : ColorRole::Text));
+    if (m_check) {
+        m_check->setVisible(!isSolved);
+        m_check->setEnabled(m_reply.stage == Reply::Stage::Picking && !m_reply.picks.empty());
+    }
+    showVerdict(question);
 }
 
-void StoryPanel::answer(int chosen)
+void StoryPanel::makeAnswers(const Question& question)
 {
-    m_chosen = chosen;
-    m_isRevealed = false;
+    qDeleteAll(std::exchange(m_choices, {}));
+    delete std::exchange(m_check, nullptr);
+    while (QLayoutItem* item = m_answers->layout()->takeAt(0))
+        delete item;
+    const auto add = [this](const char* kind) {
+        auto* button = new QPushButton(m_answers);
+        button->setFocusPolicy(Qt::TabFocus);
+        setKind(button, kind);
+        m_answers->layout()->addWidget(button);
+        button->show(); // at once: it counts for the height
+        return button;
+    };
+    for (std::size_t i = 0; const QString& answer : question.answers) {
+        m_choices << add("pill"); // fitAnswers() sets the text
+        m_choices.back()->setAccessibleName(answer);
+        m_choices.back()->setCheckable(true);
+        connect(m_choices.back(), &QPushButton::clicked, this, [this, position = i++] { pick(position); });
+    }
+    if (question.isMultiple) {
+        m_check = add("primary");
+        m_check->setObjectName(QStringLiteral("check"));
+        m_check->setText(tr("Check", "the picked answers"));
+        connect(m_check, &QPushButton::clicked, this, &StoryPanel::check);
+    }
+}
+
+void StoryPanel::showVerdict(const Question& question)
+{
+    if (m_reply.stage == Reply::Stage::Picking)
+        return;
+    const bool isRight = m_reply.picks == question.right;
+    const bool isRevealed = m_reply.stage == Reply::Stage::Revealed;
+    const QString explanation = question.explanations.value(firstMistake(question, m_reply.picks));
+    if (isRevealed)
+        m_verdict->setText(revealedWords(question));
+    else if (isRight)
+        m_verdict->setText(tr("Correct. %1", "the explanation").arg(solutionOf(question)));
+    else if (explanation.isEmpty())
+        m_verdict->setText(tr("Not quite. %1", "the explanation").arg(revealedWords(question)));
+    else
+        m_verdict->setText(tr("Not quite. %1 Try again.", "why the answer is wrong").arg(explanation));
+    color(m_verdict, m_themes.theme().color(isRight || isRevealed ? ColorRole::Good : ColorRole::Text));
+}
+
+// One answer is checked at once. Several wait for Check, because a verdict on each would give the others away.
+void StoryPanel::pick(std::size_t answer)
+{
+    const Question& question = *present()->question;
+    if (question.isMultiple && isSolutionShown(question))
+        return tell(); // The button gets its state back.
+    m_reply.picks = afterClick(question, m_reply.picks, answer);
+    m_reply.stage = Reply::Stage::Picking;
+    if (question.isMultiple)
+        return tell();
+    check();
+    Q_EMIT answered(static_cast<int>(answer));
+}
+
+void StoryPanel::check()
+{
+    const int mistake = firstMistake(*present()->question, m_reply.picks);
+    const QString refutation = present()->question->refutations.value(mistake);
+    if (!std::exchange(m_reply.wasJudged, true))
+        Q_EMIT judged(mistake < 0);
+    m_reply.stage = Reply::Stage::Checked;
     tell();
-    // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
-    // The question stays in view, even if the end of the explanation then has to be scrolled to.
+    scrollToVerdict();
+    if (!refutation.isEmpty())
+        Q_EMIT endingWanted(refutation);
+}
+
+// In a low window the explanation may lie below the visible part. Its place is known after the next layout.
+// The question stays in view, even if the end of the explanation then has to be scrolled to.
+void StoryPanel::scrollToVerdict()
+{
     QTimer::singleShot(0, this, [this] {
         m_scroll->verticalScrollBar()->setValue(std::min(m_question->y(), m_verdict->geometry().bottom() + 1 - m_scroll->viewport()->height()));
     });
-    if (const QString variant = present()->question->refutations.value(chosen); !variant.isEmpty() && chosen != present()->question->right)
-        Q_EMIT endingWanted(variant);
 }
 
 // ------------------------------------------------------------ how it looks
@@ -528,7 +596,7 @@ void StoryPanel::fitAnswers()
     const Caption* caption = present();
     if (!caption || !caption->question)
         return;
-    const auto choices = m_answers->findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
+    const QList<QPushButton*>& choices = m_choices;
     const int room = m_answersWidth - static_cast<int>(m_themes.theme().scaled(aroundAnswer));
     for (int i = 0; i < choices.size(); ++i) {
         choices[i]->ensurePolished(); // it may have another font then
@@ -537,6 +605,8 @@ void StoryPanel::fitAnswers()
         const QSize words = choices[i]->fontMetrics().size(Qt::TextShowMnemonic, choices[i]->text());
         choices[i]->setFixedSize(words.width() + m_answersWidth - room, words.height() + static_cast<int>(m_themes.theme().scaled(12)));
     }
+    if (m_check)
+        m_check->setFixedHeight(choices.back()->height());
 }
 
 // The title gives way to the buttons, and what the menus have too gives way to the others.
@@ -544,7 +614,7 @@ void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
     m_previous->setVisible(!m_story.isOneQuestion);
-    m_count->setVisible(!m_story.isOneQuestion);
+    m_count->setVisible(!m_story.isOneQuestion && (isStory || !m_isPresenting));
     m_handOver->setVisible(!isStory || (!m_story.isOneQuestion && !m_isPresenting));
     m_close->setVisible(true);
     const QMargins margins = m_rows->contentsMargins();
@@ -619,7 +689,10 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     const int around = static_cast<int>(m_themes.theme().scaled(aroundAnswer));
     const QFontMetrics metrics = m_why->fontMetrics();
     int answers = 0, left = 0;
-    for (const QString& answer : caption.question->answers) {
+    QStringList buttons = caption.question->answers;
+    if (caption.question->isMultiple)
+        buttons << tr("Check", "the picked answers");
+    for (const QString& answer : std::as_const(buttons)) {
         const int needed = metrics.horizontalAdvance(answer) + around + answerGap;
         if (needed > left) {
             answers += m_next->sizeHint().height() + answerGap + needed / wide * metrics.lineSpacing();
@@ -627,7 +700,7 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
         }
         left -= needed;
     }
-    const int question = heightIn(m_question, caption.question->text);
+    const int question = heightIn(m_question, askedWords(*caption.question));
     const int explanation = heightIn(m_verdict, revealedWords(*caption.question));
     return words + question + (m_isPresenting ? std::max(answers, explanation + takeaway) : answers + explanation);
 }

@@ -3,7 +3,7 @@
 
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "ui/scenarios/story.h"
+#include "ui/scenarios/answering.h"
 
 class QHBoxLayout;
 class QLabel;
@@ -60,8 +60,9 @@ public:
     bool hasOpenQuestion() const;
     bool withholdsAnswer() const; // A question is open, or the run is on its way to one.
     bool revealAnswer(); // false if no question is open
+    Choices choices();   // of the question that is shown
 
-    static QString revealedWords(const Question& question); // the right answer, and why
+    static QString revealedWords(const Question& question); // the right answers, and why
     static QString takeawayWords(const Story& story);       // empty if it has none
     QString caption() const; // as it is shown
 
@@ -75,7 +76,8 @@ Q_SIGNALS:
     void backToStoryWanted();
     void closeWanted();
     void endingWanted(const QString& variant);
-    void answered(int chosen); // by the user
+    void answered(int chosen); // by the user, to a question that takes one answer
+    void choicesChanged();
     void judged(bool isRight); // the first answer since the question was shown
     void questionChanged(); // hasOpenQuestion() or withholdsAnswer()
     void textHeightChanged(int height); // of all that hides while the user experiments
@@ -97,7 +99,12 @@ private:
     void tell(); // what is true now
     void showBody();
     void showQuestion(const Caption* caption);
-    void answer(int chosen);
+    void makeAnswers(const Question& question);
+    void showVerdict(const Question& question);
+    void pick(std::size_t answer);
+    void check();
+    void scrollToVerdict();
+    bool isSolutionShown(const Question& question) const;
     const Caption* present() const;
     QString countWords() const;
     QString captionWords() const;
@@ -112,8 +119,13 @@ private:
     Position m_position;
     Lead m_lead = Lead::Lesson;
     int m_asked = -1;  // the caption whose question is shown
-    int m_chosen = -1; // its answer
-    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_wasWithheld = false, m_isAway = false;
+    struct Reply { // to that question
+        enum class Stage : std::uint8_t { Picking, Checked, Revealed };
+        Stage stage = Stage::Picking;
+        Picks picks{};
+        bool wasJudged = false;
+    } m_reply;
+    bool m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_wasWithheld = false, m_isAway = false;
     QString m_onward, m_step, m_stepReasons, m_place, m_notice;
     bool m_isNoticeProblem = false;
     std::optional<raft::Time> m_stepPassedAt;
@@ -125,6 +137,8 @@ private:
     QLabel *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
     QToolButton* m_close;
     QPushButton *m_handOver, *m_previous, *m_next, *m_task;
+    QList<QPushButton*> m_choices; // one for each answer
+    QPushButton* m_check = nullptr; // if the question takes several
     QScrollArea* m_scroll;
     QWidget* m_narrator = nullptr;
     QWidget *m_body, *m_answers, *m_endings;

@@ -2,6 +2,7 @@
 raftarium_library(ui_theme COLD
   SOURCES
     amountbox.cpp
+    choices.cpp
     elidedlabel.cpp
     fittingarea.cpp
     flowlayout.cpp

@@ -78,7 +78,7 @@ void WhyView::refresh(bool anew)
     if (!isVisible() || (m_kept && !anew))
         return;
     m_sinceAnswer.start();
-    if (!m_session.isOpen() || m_isWithheld) {
+    if (!m_session.isOpen() || m_withheld != Withheld::No) {
         m_questions.clear();
         m_answer = {};
         setAccessibleDescription({});
@@ -107,9 +107,9 @@ void WhyView::refresh(bool anew)
     lay();
 }
 
-void WhyView::setWithheld(bool isWithheld)
+void WhyView::setWithheld(Withheld withheld)
 {
-    if (std::exchange(m_isWithheld, isWithheld) == isWithheld)
+    if (std::exchange(m_withheld, withheld) == withheld)
         return;
     m_kept.reset();
     refresh(true);
@@ -129,7 +129,9 @@ void WhyView::lay()
 {
     m_links.clear();
     m_stepLines.clear();
-    if (m_isWithheld)
+    if (m_withheld == Withheld::ForExercise)
+        return setLines({{tr("Why is off for now, because it could give away the answers or the moves of this exercise."), FontRole::Body, ColorRole::TextMuted}});
+    if (m_withheld == Withheld::ForQuestion)
         return setLines({{tr("Answer the question first, so that Why does not give it away."), FontRole::Body, ColorRole::TextMuted}});
     if (m_answer.question.words.isEmpty())
         return setLines({{tr("Start a cluster or open a recording to ask why something happened."), FontRole::Caption, ColorRole::TextFaint}});

@@ -26,7 +26,8 @@ public:
     bool isSettled() const { return !m_soon.isActive() && !m_proofs.isBusy(); } // no check or refresh is pending
     bool isKept() const { return m_kept.has_value(); }
     int fullyVisibleSteps() const; // how many of the answer's reasons can be read without scrolling
-    void setWithheld(bool isWithheld); // shows no answer while a lesson has an open question
+    enum class Withheld : std::uint8_t { No, ForQuestion, ForExercise };
+    void setWithheld(Withheld withheld); // It then shows no answer, and says why.
 
 public Q_SLOTS:
     void ask(const ui::why::Question& question); // opens it, and what it is about is selected
@@ -75,7 +76,7 @@ private:
     std::vector<Link> m_links; // one for each item
     std::vector<int> m_stepLines; // the line of each reason, which is also its block in the document
     std::optional<Kept> m_kept;
-    bool m_isWithheld = false;
+    Withheld m_withheld = Withheld::No;
     bool m_isFollowing = false; // a reason, right now: the selection changes for that
     QTimer m_soon;
     QElapsedTimer m_sinceAnswer;

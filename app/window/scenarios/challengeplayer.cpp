@@ -70,7 +70,8 @@ void ChallengePlayer::begin(const raft::course::Assignment& assignment)
     m_assignment = &assignment;
     m_context.session.setRate(raft::harm::rateOfMoves);
     const ExercisePanel::Answers& answers = m_panel.answers();
-    m_panel.showQuestions(!assignment.exercise().questions.empty() && (answers.empty() || !answers.front()));
+    m_panel.showQuestions(!assignment.exercise().questions.empty()
+                          && (answers.empty() || answers.front().empty()));
 }
 
 void ChallengePlayer::end()
@@ -134,7 +135,7 @@ void ChallengePlayer::arrange()
     const bool isReady = plays && raft::harm::isBetweenMoves(m_context.session.state());
     m_lines->setVisible(isOn());
     m_start->setVisible(asks);
-    m_start->setEnabled(!m_panel.answers().empty() && m_panel.answers().front().has_value());
+    m_start->setEnabled(!m_panel.answers().empty() && !m_panel.answers().front().empty());
     m_pad->setVisible(plays);
     m_pad->setReady(isReady);
     m_hintButton->setVisible(isOn());

@@ -65,6 +65,8 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
         m_rejection.clear();
     });
     connect(m_panel, &ExercisePanel::answered, &context.document, &Document::noteEdit);
+    connect(m_panel, &ExercisePanel::answered, this, &ExercisePlayer::helpChanged);
+    connect(m_panel, &ExercisePanel::questionsToggled, this, &ExercisePlayer::helpChanged);
     connect(m_panel, &ExercisePanel::questionsToggled, this, &ExercisePlayer::evaluate);
     connect(m_challenge, &ChallengePlayer::messageChanged, this, &ExercisePlayer::evaluate);
     connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
@@ -78,6 +80,7 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::Br
     Q_ASSERT(!isOn());
     m_assignment = std::move(assignment);
     m_purpose = purpose;
+    m_wasSolved = false;
     m_status = {};
     m_goalWords.assign(m_assignment->exercise().goal.size(), {}); // The status is shown before retranslate().
     m_attempts = {branch};
@@ -179,6 +182,7 @@ void ExercisePlayer::restart()
     keepAttempt();
     showStatus();
     m_context.document.refresh();
+    Q_EMIT helpChanged();
 }
 
 void ExercisePlayer::end()
@@ -214,6 +218,34 @@ void ExercisePlayer::keepAttempt()
 bool ExercisePlayer::isShown() const
 {
     return m_tracker.has_value();
+}
+
+// Someone who looks at the solution, or at a submission with the lecturer's copy, has nothing to find out.
+bool ExercisePlayer::allowsWhy() const
+{
+    if (!isOn() || m_purpose == Purpose::Solution)
+        return true;
+    const raft::scenario::Exercise& exercise = m_assignment->exercise();
+    return exercise.allowsWhy || (m_purpose == Purpose::Submission && !exercise.isForStudents);
+}
+
+// A question without a key stays open, because the student can still change the answer.
+bool ExercisePlayer::withholdsAnswers() const
+{
+    if (allowsWhy())
+        return false;
+    const auto questions = raft::course::questionsOf(m_assignment->scenario);
+    const ExercisePanel::Answers& answers = m_panel->answers();
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+        if (!questions[i]->hasKey() || i >= answers.size() || answers[i].empty())
+            return true;
+    }
+    return false;
+}
+
+bool ExercisePlayer::withholdsWhy() const
+{
+    return withholdsAnswers() || (!allowsWhy() && !m_wasSolved);
 }
 
 void ExercisePlayer::followBranches()
@@ -254,6 +286,8 @@ void ExercisePlayer::evaluate()
         if (m_grade->verdict == raft::course::Verdict::Solved && m_purpose == Purpose::Attempt)
             Q_EMIT completed();
     }
+    if (m_status.isSolved && !std::exchange(m_wasSolved, true))
+        Q_EMIT helpChanged();
     if ((m_status.isSolved && !before.isSolved && !m_challenge->isOn())
         || (m_status.isOverLimit && !before.isOverLimit))
         session.pause();
@@ -308,7 +342,7 @@ Footage ExercisePlayer::footage() const
 
 QString ExercisePlayer::translated(const std::string& text) const
 {
-    return QString::fromStdString(m_assignment->filled(m_texts.of(text))).simplified();
+    return QString::fromStdString(ui::text::withNames(m_assignment->filled(m_texts.of(text)))).simplified();
 }
 
 void ExercisePlayer::retranslate()
@@ -333,8 +367,9 @@ void ExercisePlayer::retranslate()
     for (const std::string& hint : m_assignment->exercise().hints)
         sheet.hints << translated(hint);
     for (const raft::scenario::Question* question : raft::course::questionsOf(m_assignment->scenario))
-        sheet.questions.push_back(
-            toldQuestion(*question, [this](const std::string& text) { return translated(text); }));
+        sheet.questions.push_back(toldQuestion(
+            *question, [this](const std::string& text) { return translated(text); },
+            m_assignment->nodesByName()));
     m_panel->setSheet(std::move(sheet));
     m_challenge->retranslate();
     m_commands->setAllowed(m_assignment->exercise().allow);
@@ -477,7 +512,7 @@ bool ExercisePlayer::confirmsHandIn(const raft::course::Submission& submission)
     if (const auto graded = raft::course::grade(m_assignment->scenario, submission);
         graded.verdict != raft::course::Verdict::Solved)
         remarks << tr("The exercise is not solved (%1).").arg(QString::fromStdString(graded.reason));
-    if (std::ranges::any_of(submission.answers, [](const auto& answer) { return !answer; })) {
+    if (std::ranges::any_of(submission.answers, &raft::scenario::Picks::empty)) {
         remarks << tr("You have not answered every question.");
         m_panel->showQuestions(true);
     }

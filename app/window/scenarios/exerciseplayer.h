@@ -57,7 +57,9 @@ public:
 
     QString whyForbidden(const raft::cluster::Command& command) const; // empty if it is allowed
     bool rejects(const std::vector<raft::cluster::Command>& commands); // and says why
-    bool isShown() const; // false in a what-if run, whose rules or seed differ
+    bool isShown() const;                        // false in a what-if run, whose rules or seed differ
+    [[nodiscard]] bool withholdsAnswers() const; // A question is open, and the author has not allowed Why.
+    [[nodiscard]] bool withholdsWhy() const;     // also until the goal is reached, because Why advises moves
     void handIn();
     // The attempt that is shown is kept in the settings, for the next time that the exercise is opened.
     void keepAttempt();
@@ -69,8 +71,10 @@ Q_SIGNALS:
     void nextWanted();
     void previousWanted();
     void commandsChanged(); // commands() or isShown()
+    void helpChanged();     // what is withheld, or the panel's choices
 
 private:
+    [[nodiscard]] bool allowsWhy() const;
     void followBranches();
     void evaluate();
     void lookAhead();
@@ -98,6 +102,7 @@ private:
     raft::files::Reservation m_file;
     QString m_rejection, m_place;
     bool m_isOnPath = false;
+    bool m_wasSolved = false;  // at any time since it was opened
     bool m_isUnstored = false; // The settings cannot be written.
     std::vector<std::string> m_goalWords;
     Purpose m_purpose = Purpose::Attempt;

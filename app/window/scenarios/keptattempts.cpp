@@ -62,7 +62,7 @@ Outcome keep(const raft::course::Assignment& assignment, const raft::course::Sub
     if (const auto kept = attemptIn(setting); kept && solves(*kept) && !solves(attempt))
         return Outcome::SolutionStays;
     QSettings settings;
-    if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, std::logical_not()))
+    if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, &raft::scenario::Picks::empty))
         settings.remove(setting);
     else
         settings.setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));

@@ -23,7 +23,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
-#include <QRadioButton>
+#include <QPushButton>
 #include <QSpinBox>
 
 #include <algorithm>
@@ -112,42 +112,89 @@ private:
     QFormLayout* m_rows;
 };
 
+using raft::scenario::AnswerTarget;
+
+QString titleOf(const AnswerTarget& target)
+{
+    if (!target.node.isEmpty())
+        return QString::fromStdString(target.node.toString());
+    if (target.isEmpty())
+        return LessonForms::tr("Text only");
+    return target.term == raft::Term()
+        ? LessonForms::tr("Index %1").arg(target.index.value())
+        : LessonForms::tr("Index %1, term %2").arg(target.index.value()).arg(target.term.value());
+}
+
+// Nothing, then the nodes, then the different entries at the ends of their logs.
+std::vector<AnswerTarget> targetsIn(const raft::trace::ClusterState& state)
+{
+    constexpr std::uint64_t mostEntriesOfLog = 20; // about as many as Logs shows without scrolling
+    std::vector<AnswerTarget> targets(1);
+    std::set<std::pair<raft::Index, raft::Term>> entries;
+    for (const raft::trace::NodeState& node : state.nodes) {
+        targets.push_back({node.id});
+        raft::Index at = node.log.lastIndex();
+        for (std::uint64_t i = 0; i < mostEntriesOfLog && node.log.contains(at); ++i, at = at.previous())
+            entries.emplace(at, node.log.at(at)->term);
+    }
+    for (const auto& [index, term] : entries)
+        targets.push_back({{}, index, term});
+    return targets;
+}
+
 class QuestionFields {
 public:
-    QuestionFields(LessonForm& form, raft::scenario::Question question) : m_question(std::move(question))
+    QuestionFields(LessonForm& form, raft::scenario::Question question,
+                   const raft::trace::ClusterState& state)
+        : m_question(std::move(question))
+        , m_targets(targetsIn(state))
+        , m_text(form.add(LessonForms::tr("Question"), LessonForm::line(m_question.text)))
+        , m_isMultiple(new QCheckBox(LessonForms::tr("Several answers can be picked")))
     {
-        const std::size_t count = std::clamp<std::size_t>(m_question.answers.size() + 1, 4, 8);
-        const bool isNew = m_question.answers.empty();
+        const std::size_t count =
+            std::clamp<std::size_t>(std::max(m_question.answers.size() + 1, state.nodes.size()), 4,
+                                    raft::files::limit::scenarioAnswers);
         m_question.answers.resize(count);
         m_question.keys.resize(count);
-        m_text = form.add(LessonForms::tr("Question"), LessonForm::line(m_question.text));
-        for (std::size_t i = 0; i < count; ++i) {
-            const Row row{LessonForm::line(m_question.answers[i], LessonForms::tr("Answer %1").arg(i + 1)),
-                          LessonForm::line(m_question.keys[i].why, LessonForms::tr("Feedback (optional)")),
-                          new QRadioButton(LessonForms::tr("Correct"))};
-            row.isRight->setChecked(!isNew && i == m_question.right);
-            auto* columns = new QHBoxLayout;
-            columns->addWidget(row.answer);
-            columns->addWidget(row.why);
-            columns->addWidget(row.isRight);
-            form.rows().addRow(i == 0 ? LessonForms::tr("Answers") : QString(), columns);
-            m_rows.push_back(row);
+        m_question.targets.resize(count);
+        for (const AnswerTarget& target : m_question.targets) {
+            if (!std::ranges::contains(m_targets, target))
+                m_targets.push_back(target);
         }
+        m_isMultiple->setChecked(m_question.isMultiple);
+        QObject::connect(m_isMultiple, &QCheckBox::toggled, &form, [this] { keepOneRight(nullptr); });
+        auto* nodes = new QPushButton(LessonForms::tr("Use the nodes"));
+        nodes->setObjectName(QStringLiteral("useNodes"));
+        nodes->setAutoDefault(false);
+        nodes->setEnabled(state.nodes.size() <= count);
+        QObject::connect(nodes, &QPushButton::clicked, &form,
+                         [this, number = state.nodes.size()] { useNodes(number); });
+        auto* kind = new QHBoxLayout;
+        kind->addWidget(m_isMultiple, 1);
+        kind->addWidget(nodes);
+        form.rows().addRow(LessonForms::tr("Answers"), kind);
+        for (std::size_t i = 0; i < count; ++i)
+            addRow(form, i);
         m_why = form.add(
             LessonForms::tr("Explanation"),
             LessonForm::line(m_question.why, LessonForms::tr("Shown with the correct answer (optional)")));
     }
 
-    // None if all fields are empty. Without a correct answer, `right` is past the last one.
-    std::optional<raft::scenario::Question> question() const
+    // None if all fields are empty.
+    [[nodiscard]] std::optional<raft::scenario::Question> question() const
     {
-        raft::scenario::Question edited{
-            m_question.in, typedIn(m_text), {}, m_rows.size(), typedIn(m_why), {}, m_question.checkAt};
+        raft::scenario::Question edited{m_question.in,     typedIn(m_text), {}, {}, typedIn(m_why), {},
+                                        m_question.checkAt};
+        edited.isMultiple = m_isMultiple->isChecked();
         for (std::size_t i = 0; i < m_rows.size(); ++i) {
             if (typedIn(m_rows[i].answer).empty())
                 continue;
             if (m_rows[i].isRight->isChecked())
-                edited.right = edited.answers.size();
+                edited.right.insert(edited.answers.size());
+            if (const int target = m_rows[i].target->currentIndex(); target > 0) {
+                edited.targets.resize(edited.answers.size());
+                edited.targets.push_back(m_targets.at(static_cast<std::size_t>(target)));
+            }
             edited.answers.push_back(typedIn(m_rows[i].answer));
             edited.keys.push_back({typedIn(m_rows[i].why), m_question.keys[i].check});
         }
@@ -156,14 +203,82 @@ public:
 
 private:
     struct Row {
-        QLineEdit *answer, *why;
-        QRadioButton* isRight;
+        QLineEdit* answer;
+        QComboBox* target;
+        QLineEdit* why;
+        QCheckBox* isRight;
     };
 
+    void addRow(LessonForm& form, std::size_t i)
+    {
+        const Row row{LessonForm::line(m_question.answers[i], LessonForms::tr("Answer %1").arg(i + 1)),
+                      new QComboBox,
+                      LessonForm::line(m_question.keys[i].why, LessonForms::tr("Feedback (optional)")),
+                      new QCheckBox(LessonForms::tr("Correct"))};
+        for (const AnswerTarget& target : m_targets)
+            row.target->addItem(titleOf(target));
+        row.target->setCurrentIndex(
+            static_cast<int>(std::ranges::find(m_targets, m_question.targets[i]) - m_targets.begin()));
+        row.target->setToolTip(LessonForms::tr("A click on this node or entry picks the answer."));
+        row.target->setAccessibleName(row.target->toolTip());
+        QObject::connect(row.target, &QComboBox::activated, &form, [row](int chosen) {
+            if (chosen > 0 && (typedIn(row.answer).empty() || row.target->findText(row.answer->text()) > 0))
+                row.answer->setText(row.target->currentText());
+        });
+        QObject::connect(row.isRight, &QCheckBox::clicked, &form, [this, row] { keepOneRight(row.isRight); });
+        row.isRight->setChecked(m_question.right.contains(i));
+        auto* columns = new QHBoxLayout;
+        columns->addWidget(row.answer, 1);
+        columns->addWidget(row.target);
+        columns->addWidget(row.why, 1);
+        columns->addWidget(row.isRight);
+        form.rows().addRow(QString(), columns);
+        m_rows.push_back(row);
+    }
+
+    // In a single choice, this box stays checked, or else the first. Tab would skip the boxes of a QButtonGroup.
+    void keepOneRight(const QCheckBox* kept)
+    {
+        for (const Row& row : m_rows) {
+            if (m_isMultiple->isChecked() || !row.isRight->isChecked())
+                continue;
+            if (kept == nullptr)
+                kept = row.isRight;
+            row.isRight->setChecked(row.isRight == kept);
+        }
+    }
+
+    // It replaces the answers, so their feedback and their checks go too.
+    void useNodes(std::size_t number)
+    {
+        for (std::size_t i = 0; i < m_rows.size(); ++i) {
+            m_rows[i].target->setCurrentIndex(i < number ? static_cast<int>(i) + 1 : 0);
+            const QString name = i < number ? m_rows[i].target->currentText() : QString();
+            if (name == m_rows[i].answer->text())
+                continue;
+            m_rows[i].answer->setText(name);
+            m_rows[i].why->clear();
+            m_question.keys[i] = {};
+        }
+    }
+
     raft::scenario::Question m_question;
-    QLineEdit *m_text, *m_why;
+    std::vector<AnswerTarget> m_targets; // in the order of each row's box
+    QLineEdit *m_text, *m_why = nullptr;
+    QCheckBox* m_isMultiple;
     std::vector<Row> m_rows;
 };
+
+QString problemOf(const raft::scenario::Question& question)
+{
+    if (question.text.empty() || question.answers.size() < 2)
+        return LessonForms::tr("Enter the question and at least two answers.");
+    for (auto target = question.targets.begin(); target != question.targets.end(); ++target) {
+        if (std::any_of(question.targets.begin(), target, std::bind_front(&AnswerTarget::overlaps, &*target)))
+            return LessonForms::tr("Two answers stand for the same node or entry. Change one of them.");
+    }
+    return question.hasKey() ? QString() : LessonForms::tr("Mark the correct answer.");
+}
 
 class GoalFields : public QWidget {
 public:
@@ -234,15 +349,13 @@ bool LessonForms::editNote(const WindowContext& context, raft::scenario::Step& s
         form.rows().setRowVisible(row, !isOnlyQuestion);
     std::optional<QuestionFields> fields;
     if (withQuestion)
-        fields.emplace(form, step.ask.value_or(raft::scenario::Question()));
+        fields.emplace(form, step.ask.value_or(raft::scenario::Question()), context.session.state());
     std::optional<raft::scenario::Question> question;
     const bool isAccepted = form.ask([&] {
         question = fields ? fields->question() : std::nullopt;
         if (!question && !isOnlyQuestion)
             return typedIn(caption).empty() ? tr("Enter a caption.") : QString();
-        if (!question || question->text.empty() || question->answers.size() < 2)
-            return tr("Enter the question and at least two answers.");
-        return question->right < question->answers.size() ? QString() : tr("Mark the correct answer.");
+        return problemOf(question.value_or(raft::scenario::Question()));
     });
     if (!isAccepted)
         return false;
@@ -307,8 +420,14 @@ bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercis
     hints->setTabChangesFocus(true);
     for (const std::string& hint : exercise.hints)
         hints->appendPlainText(QString::fromStdString(hint).simplified());
-    QCheckBox* varies = form.add(tr("Seed"), new QCheckBox(tr("Vary by student ID")));
+    auto* varies = new QCheckBox(tr("Vary by student ID"));
     varies->setChecked(exercise.seedByStudent);
+    auto* allowsWhy = new QCheckBox(tr("Allow Why and the fates"));
+    allowsWhy->setChecked(exercise.allowsWhy);
+    auto* options = new QHBoxLayout;
+    options->addWidget(varies);
+    options->addWidget(allowsWhy, 1);
+    form.rows().addRow(tr("Options"), options);
 
     const bool isAccepted = form.ask([&] {
         if (parts->goal().empty())
@@ -321,6 +440,7 @@ bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercis
     exercise.allow = checkedIn(allowed);
     exercise.moves = static_cast<std::uint64_t>(moves->value());
     exercise.seedByStudent = varies->isChecked();
+    exercise.allowsWhy = allowsWhy->isChecked();
     exercise.hints.clear();
     for (const QString& hint : hints->toPlainText().split(QLatin1Char('\n'))) {
         if (!hint.trimmed().isEmpty())

@@ -126,8 +126,7 @@ std::uint64_t QuizPlayer::findStop(std::uint64_t from, std::uint64_t to)
 
 ui::scenarios::Story QuizPlayer::story() const
 {
-    ui::scenarios::Question question{
-        m_question->text, {}, static_cast<int>(m_question->right), m_question->checks};
+    ui::scenarios::Question question{m_question->text, {}, {m_question->right}, m_question->checks};
     for (const ui::quiz::Answer& answer : m_question->answers)
         question.answers << answer.text;
     return storyWith({0, {}, m_question->situation, m_question->facts, question, {}});

@@ -50,7 +50,7 @@ QString linesOfWords(const std::string& text)
 
 QString words(const Texts& texts, const std::string& text)
 {
-    return words(texts.of(text));
+    return words(ui::text::withNames(texts.of(text)));
 }
 
 // Texts that are wrong were complained about when the scenario was opened: then it is told in English.
@@ -126,7 +126,7 @@ QString nameOf(const raft::NodeId& node, const Names& names)
         {"followers", [] { return ScenarioTr::tr("the followers"); }}, {"others", [] { return ScenarioTr::tr("the others"); }},
         {"leader", [] { return ScenarioTr::tr("the leader"); }},    {"candidate", [] { return ScenarioTr::tr("the candidate"); }}};
     if (const auto known = names.find(node.toString()); known != names.end())
-        return words(known->second);
+        return ui::text::of(raft::NodeId(known->second));
     const auto group = groups.find(node.view());
     return group == groups.end() ? ui::text::of(node) : group->second();
 }
@@ -237,9 +237,12 @@ QString firstQuestion(const Scenario& scenario, const Texts& texts)
 
 } // namespace
 
-told::Question toldQuestion(const Question& asked, const std::function<QString(const std::string&)>& say)
+told::Question toldQuestion(const Question& asked, const std::function<QString(const std::string&)>& say, const std::map<std::string, std::string>& names)
 {
-    told::Question question{say(asked.text), {}, asked.hasKey ? static_cast<int>(asked.right) : -1, say(asked.why)};
+    told::Question question{say(asked.text), {}, asked.right, say(asked.why)};
+    question.isMultiple = asked.isMultiple;
+    for (const AnswerTarget& target : asked.targets)
+        question.targets.push_back(target.resolved(names));
     for (const std::string& answer : asked.answers)
         question.answers << say(answer);
     for (const AnswerKey& key : asked.keys) {
@@ -289,6 +292,7 @@ told::Group groupOf(std::uint64_t lesson)
 
 told::Offer offerOf(const Scenario& scenario, const QString& id)
 {
+    const ui::text::ScopedNames names(scenario.names);
     const Sections sections = sectionsIn(scenario);
     const Texts texts = textsOf(scenario);
     told::Offer offer{id, static_cast<int>(scenario.lesson), words(texts, scenario.title), words(texts, scenario.about), sections.paper, sections.dissertation,
@@ -337,7 +341,7 @@ told::Story storyOf(const ScenarioPlayer& player)
         const auto sayLines = [&](const std::string& text) { return linesOfWords(filled(texts.of(text), moment.names)); };
         told::Caption caption{moment.n, moment.at, say(moment.caption), sayLines(moment.why), std::nullopt, {}, false, say(player.stepOf(moment).tryIt)};
         if (const Question* asked = questionOf(player.stepOf(moment), player.variant()))
-            caption.question = toldQuestion(*asked, sayLines);
+            caption.question = toldQuestion(*asked, sayLines, moment.names);
         for (const std::vector<std::string>& lines : player.stepOf(moment).sheet)
             std::transform(lines.begin(), lines.end(), std::back_inserter(caption.sheet.emplace_back()), say);
         story.isGuided = story.isGuided || moment.show.has_value();

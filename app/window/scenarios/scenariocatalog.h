@@ -22,7 +22,8 @@ raft::Result<raft::scenario::Texts> spokenTexts(const raft::scenario::Scenario& 
 ui::scenarios::Story storyOf(const raft::scenario::ScenarioPlayer& player);
 
 // `right` is negative if the question has no answer key.
-ui::scenarios::Question toldQuestion(const raft::scenario::Question& asked, const std::function<QString(const std::string&)>& say);
+ui::scenarios::Question toldQuestion(const raft::scenario::Question& asked, const std::function<QString(const std::string&)>& say,
+                                     const std::map<std::string, std::string>& names);
 
 // An expectation in words; files that say nothing themselves leave that to the condition. `names`: that the scenario has given
 // to nodes, and whom they mean.

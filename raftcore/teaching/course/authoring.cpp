@@ -168,7 +168,8 @@ Scenario studentsCopy(Scenario exercise)
         scenario::Question bare;
         bare.text = std::move(question.text);
         bare.answers = std::move(question.answers);
-        bare.hasKey = false;
+        bare.isMultiple = question.isMultiple;
+        bare.targets = std::move(question.targets);
         question = std::move(bare);
     };
     for (scenario::Step& step : exercise.steps) {

@@ -67,7 +67,7 @@ void reseed(cluster::LabOptions& options, std::uint64_t seed)
         planned.step.reset();
 }
 
-std::string Assignment::filled(const std::string& text) const
+std::map<std::string, std::string> Assignment::nodesByName() const
 {
     std::map<std::string, std::string> nodes;
     for (const scenario::Moment& moment : moments) {
@@ -76,7 +76,12 @@ std::string Assignment::filled(const std::string& text) const
     }
     for (const auto& [name, node] : names)
         nodes[name.toString()] = node.toString();
-    return scenario::filled(text, nodes);
+    return nodes;
+}
+
+std::string Assignment::filled(const std::string& text) const
+{
+    return scenario::filled(text, nodesByName());
 }
 
 Result<Assignment> assign(Scenario exercise, const std::string& student, const std::string& normalized)

@@ -18,7 +18,8 @@ struct Assignment {
     scenario::Names names;
 
     const scenario::Exercise& exercise() const { return *scenario.exercise; }
-    std::string filled(const std::string& text) const; // with nodes in place of "{old}"
+    std::map<std::string, std::string> nodesByName() const; // "old" → "S3"
+    std::string filled(const std::string& text) const;      // with nodes in place of "{old}"
 };
 
 // Runs the preparing steps, which takes milliseconds. Letter case and surrounding blanks of the id do not affect the

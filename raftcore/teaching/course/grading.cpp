@@ -211,8 +211,8 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
     const auto questions = questionsOf(lecturersCopy);
     result.answers.resize(questions.size());
     for (std::size_t i = 0; i < std::min(questions.size(), submission.answers.size()); ++i) {
-        if (submission.answers[i])
-            result.answers[i] = questions[i]->hasKey && submission.answers[i] == questions[i]->right;
+        if (!submission.answers[i].empty())
+            result.answers[i] = submission.answers[i] == questions[i]->right;
     }
     result.rightAnswers = static_cast<std::size_t>(std::ranges::count(result.answers, true));
     result.moves = static_cast<std::uint64_t>(

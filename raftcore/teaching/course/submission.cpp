@@ -38,6 +38,34 @@ Result<Move> moveFromJson(const JsonLines& lines, const Json& json)
     return move;
 }
 
+// null, 2 or [0, 2]
+std::string written(const scenario::Picks& picks)
+{
+    std::string list;
+    for (const std::size_t position : picks)
+        list.append(list.empty() ? "" : ", ").append(std::to_string(position));
+    if (picks.size() > 1)
+        return '[' + list + ']';
+    return picks.empty() ? "null" : list;
+}
+
+std::optional<scenario::Picks> picksFromJson(const Json& json)
+{
+    if (json.IsNull())
+        return scenario::Picks();
+    if (json.IsUint())
+        return scenario::Picks{json.GetUint()};
+    if (!json.IsArray() || json.Size() > files::limit::scenarioAnswers)
+        return std::nullopt;
+    scenario::Picks picks;
+    for (const Json& position : json.GetArray()) {
+        if (!position.IsUint())
+            return std::nullopt;
+        picks.insert(position.GetUint());
+    }
+    return picks;
+}
+
 } // namespace
 
 Submission submissionOf(const Assignment& assignment, const trace::TraceStore& run, std::uint64_t n,
@@ -64,7 +92,7 @@ std::string toJson(const Submission& submission)
         trace::serialized(Json(rapidjson::StringRef(submission.student.data(), submission.student.size())));
     json += ",\n \"answers\": [";
     for (const auto& answer : submission.answers)
-        json.append(json.back() == '[' ? "" : ", ").append(answer ? std::to_string(*answer) : "null");
+        json.append(json.back() == '[' ? "" : ", ").append(written(answer));
     json += "],\n \"moves\": [";
     for (const Move& move : submission.moves) {
         json.append(json.back() == '[' ? "" : ",").append("\n  {\"at\":\"").append(trace::toText(move.at));
@@ -118,11 +146,10 @@ Result<Submission> submissionFromJson(std::string_view text)
         submission.corrections[old.behavior] = event != nullptr ? event->GetUint64() : Corrections::never;
     }
     for (const Json& answer : trace::find(root, "answers")->GetArray()) {
-        if (!answer.IsNull() && !answer.IsUint())
+        std::optional<scenario::Picks> picks = picksFromJson(answer);
+        if (!picks)
             return invalid("answers");
-        submission.answers.emplace_back();
-        if (answer.IsUint())
-            submission.answers.back() = answer.GetUint();
+        submission.answers.push_back(std::move(*picks));
     }
     for (const Json& json : trace::find(root, "moves")->GetArray()) {
         Result<Move> move = moveFromJson(*lines, json);

@@ -6,7 +6,7 @@
 
 namespace raft::course {
 
-using Answers = std::vector<std::optional<std::size_t>>; // in the order of questionsOf(); none = not answered
+using Answers = std::vector<scenario::Picks>; // in the order of questionsOf(); empty = not answered
 
 // A command of the student, with the place that its `command` event had in the run.
 struct Move {

@@ -44,8 +44,8 @@ Result<Value> identify(const std::string& file)
     if (!lesson)
         return lesson.error();
     Values answers;
-    for (const auto& answer : attempt->answers)
-        answers.push_back(answer ? Value(*answer) : Value());
+    for (const scenario::Picks& picks : attempt->answers)
+        answers.emplace_back(Values(picks.begin(), picks.end()));
     return Value::object({{"file", scenario::toJson(*lesson)},
                           {"studentsCopy", scenario::toJson(course::studentsCopy(*lesson))},
                           {"key", keyOf(*lesson)},

@@ -87,14 +87,21 @@ private:
     [[nodiscard]] Value questionOf(const scenario::Question& question, const Names& names) const
     {
         Values answers;
-        for (std::size_t i = 0; i < question.answers.size(); ++i)
-            answers.push_back(Value::object(
-                {{"text", told(question.answers[i], names)},
-                 {"why", i < question.keys.size() ? told(question.keys[i].why, names) : ""},
-                 {"plays", i < question.keys.size() && i != question.right ? question.keys[i].plays : ""}}));
+        for (std::size_t i = 0; i < question.answers.size(); ++i) {
+            const auto key = i < question.keys.size() ? question.keys[i] : scenario::AnswerKey();
+            const auto target =
+                i < question.targets.size() ? question.targets[i].resolved(names) : scenario::AnswerTarget();
+            answers.push_back(Value::object({{"text", told(question.answers[i], names)},
+                                             {"why", told(key.why, names)},
+                                             {"plays", key.plays},
+                                             {"node", target.node.view()},
+                                             {"index", target.index.value()},
+                                             {"term", target.term.value()}}));
+        }
         return Value::object({{"text", told(question.text, names)},
                               {"answers", answers},
-                              {"right", question.hasKey ? Value(question.right) : Value(-1)},
+                              {"right", Values(question.right.begin(), question.right.end())},
+                              {"isMultiple", question.isMultiple},
                               {"why", told(question.why, names)},
                               {"review", question.review}});
     }
@@ -115,7 +122,7 @@ private:
             hints.emplace_back(told(hint));
         Values questions;
         for (const scenario::Question* question : course::questionsOf(m_lesson))
-            questions.push_back(questionOf(*question, {}));
+            questions.push_back(questionOf(*question, assignment.nodesByName()));
         TextList allowed;
         Values commands;
         for (const std::string& word : exercise.allow) {
@@ -140,6 +147,7 @@ private:
              {"lines",
               exercise.isChallenge() ? linesOfDeviations(harm::deviationsFromBasic(m_lesson.cluster.rules))
                                      : Value()},
+             {"allowsWhy", exercise.allowsWhy},
              {"varies", exercise.seedByStudent},
              {"event", assignment.startEvent},
              {"time", assignment.startTime}});
@@ -229,6 +237,7 @@ Stops StagedLesson::stops() const
 Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Texts& texts,
                            const std::string& variant, const Student& student)
 {
+    const ui::text::ScopedNames names(lesson.names);
     StagedLesson staged;
     std::size_t opensAt = 0; // The page counts captions from 1, and 0 is the title.
     if (lesson.exercise) {
@@ -254,6 +263,7 @@ Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Tex
     if (staged.lab->trace()->size() > mostPageEvents)
         return Error{PageTr::tr("the lesson is too long for a web page; shorten it, or record it "
                                 "and export a range of the recording")};
+    staged.names = lesson.names;
     const StoryWriter writer(lesson, texts, staged);
     staged.story = writer.write(variant, opensAt);
     if (lesson.exercise) {

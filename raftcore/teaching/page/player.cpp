@@ -232,6 +232,7 @@ private:
         m_camera.reset();
         m_tracker.reset();
         m_run = std::move(run);
+        ui::text::setNames(m_run.names);
         m_isLesson = isLesson;
         m_ownFrom = startEvent();
         use(std::move(m_run.lab));
@@ -583,7 +584,7 @@ private:
                               {"tally", m_quiz.tally()},
                               {"text", found->text},
                               {"answers", answers},
-                              {"right", found->right},
+                              {"right", Values{found->right}},
                               {"why", found->checks}});
     }
 
@@ -667,9 +668,14 @@ private:
     Value handIn(const Request& request)
     {
         course::Answers answers;
-        for (const std::string& answer : request.list("answers"))
-            answers.push_back(answer.size() == 1 ? std::optional(static_cast<std::size_t>(answer[0] - '0'))
-                                                 : std::nullopt);
+        static_assert(files::limit::scenarioAnswers <= 10); // The page writes each pick as one digit: "02".
+        for (const std::string& digits : request.list("answers")) {
+            scenario::Picks& picks = answers.emplace_back();
+            for (const char digit : digits) {
+                if (digit >= '0' && digit <= '9')
+                    picks.insert(static_cast<std::size_t>(digit - '0'));
+            }
+        }
         course::Submission submission =
             course::submissionOf(*m_run.assignment, events(), events().size(), answers);
         if (!m_run.assignment->exercise().seedByStudent)

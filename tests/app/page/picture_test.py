@@ -80,7 +80,7 @@ let captions = 0;
     for (const caption of player.captions) caption.stage = "cluster"; // The reader may choose it at any caption.
     for (let step = 0; step < player.captions.length; ++step, ++captions) {
       player.seekStep(step);
-      player.picks[step].push(-1); // An open question hides the labels of sides.
+      player.replies[step]?.reveal(); // An open question hides the labels of sides.
       player.drawStory();
       measureStage();
       player.draw(true);

@@ -7,7 +7,10 @@ from selenium.webdriver import ActionChains
 
 FINISH = """const [misses] = arguments;
 while (!player.isAtLastStep() || player.hidesAnswer()) {
-  if (player.hidesAnswer() && !misses) player.pick(player.captions[player.step].question.right);
+  if (player.hidesAnswer() && !misses) {
+    for (const answer of player.reply().question.right) player.pick(answer);
+    if (player.hidesAnswer()) player.check();
+  }
   else player.next();
 }"""
 

@@ -57,10 +57,10 @@ def scene_teach_exercise(studio):
 
     area = open_dialog(studio, (1052, 625), "^Question")
     fill(studio, "How many of the five nodes may crash without stopping the cluster?")
-    for y, answer in ((252, "One"), (288, "Two"), (324, "Three")):
-        studio.click(480, y)
-        fill(studio, answer)
-    studio.click(901, 288)  # Correct
+    studio.key("Tab", "Tab", "Tab")  # past Several answers and Use the nodes
+    for answer in ("One", "Two", "Three"):
+        fill(studio, answer, "", "", "")
+        studio.key(*["space"] * (answer == "Two"), "Tab")  # Correct
     studio.take("teach-answers", area)
     accept(studio)
 

@@ -161,7 +161,7 @@ private Q_SLOTS:
         for (const Question& question : allQuestions()) {
             QVERIFY2(asked.insert(question.text).second, question.text.c_str());
             // No run can confirm what is only supposed.
-            QVERIFY2(question.keys.at(question.right).check || question.text.starts_with("Suppose"), question.text.c_str());
+            QVERIFY2(question.keys.at(*question.right.begin()).check || question.text.starts_with("Suppose"), question.text.c_str());
             std::set<std::string> explanations{""};
             for (const AnswerKey& key : question.keys)
                 QVERIFY2(explanations.insert(key.why).second, question.text.c_str());
@@ -185,7 +185,7 @@ private Q_SLOTS:
             for (const Question& question : questions) {
                 for (std::size_t i = 0; i < question.answers.size(); ++i) {
                     const AnswerKey& key = question.keys.at(i);
-                    QVERIFY2(i == question.right || !key.why.empty(), question.text.c_str());
+                    QVERIFY2(question.right.contains(i) || !key.why.empty(), question.text.c_str());
                     // A run that refutes the answer replaces the question, so it must open with the reason.
                     QVERIFY(key.plays.empty() || run(each, key.plays)->report.moments.at(0).why.ends_with(key.why));
                 }
@@ -200,9 +200,10 @@ private Q_SLOTS:
         for (const Question& question : questions) {
             const auto [shortest, longest] = std::minmax_element(question.answers.begin(), question.answers.end(),
                                                                  [](const std::string& a, const std::string& b) { return a.size() < b.size(); });
-            ++scores["position " + std::to_string(question.right)];
-            scores["shortest"] += *shortest == question.answers[question.right] ? 1U : 0U;
-            scores["longest"] += *longest == question.answers[question.right] ? 1U : 0U;
+            const std::size_t right = *question.right.begin();
+            ++scores["position " + std::to_string(right)];
+            scores["shortest"] += *shortest == question.answers[right] ? 1U : 0U;
+            scores["longest"] += *longest == question.answers[right] ? 1U : 0U;
         }
         for (const auto& [guess, score] : scores)
             QVERIFY2(2 * score <= questions.size(), guess.c_str());

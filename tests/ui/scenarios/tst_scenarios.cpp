@@ -37,7 +37,7 @@ Story story()
     story.title = "Figure 8";
     story.captions = {
         {10, raft::Time(100), "First.", "Why first.", std::nullopt, {{"S1 leads", true, {}}, {"S2 is <up>", false, "S2: down"}}, false},
-        {20, raft::Time(200), "Second.", {}, Question{"Is it committed?", {"Yes", "No"}, 1, "Its term is old."}, {{"commit 0", false, {}}}, false},
+        {20, raft::Time(200), "Second.", {}, Question{"Is it committed?", {"Yes", "No"}, {1}, "Its term is old."}, {{"commit 0", false, {}}}, false},
         {30, raft::Time(300), {}, {}, std::nullopt, {}, true},
     };
     story.words = 2;
@@ -335,7 +335,7 @@ private Q_SLOTS:
         ui::ThemeManager themes;
         StoryPanel panel(themes);
         Story told = story();
-        told.captions[1].question = Question{"Which?", {"A", "B", "C"}, 2, {}, {"Not A.", "Not B.", "Because C."}};
+        told.captions[1].question = Question{"Which?", {"A", "B", "C"}, {2}, {}, {"Not A.", "Not B.", "Because C."}};
         panel.setStory(told);
         panel.setPosition({1, false, StoryPanel::Place::Story});
         buttonNamed(panel, "B")->click();
@@ -372,7 +372,7 @@ private Q_SLOTS:
         };
         ui::ThemeManager themes;
         StoryPanel panel(themes);
-        panel.setStory({text, text, {{1, {}, text, text, Question{text, {text, "No"}, 0, text}, {{text, false, {}}}, true}}, 1, true, {}, text});
+        panel.setStory({text, text, {{1, {}, text, text, Question{text, {text, "No"}, {0}, text}, {{text, false, {}}}, true}}, 1, true, {}, text});
         panel.setPosition({0, false, StoryPanel::Place::Story});
         QVERIFY(buttonNamed(panel, onButton));
         buttonNamed(panel, onButton)->click();
@@ -394,7 +394,7 @@ private Q_SLOTS:
         Story german = story();
         german.title = "Figur 8";
         german.captions[1].text = "Zweitens.";
-        german.captions[1].question = Question{"Ist es festgeschrieben?", {"Ja", "Nein"}, 1, "Sein Term ist alt."};
+        german.captions[1].question = Question{"Ist es festgeschrieben?", {"Ja", "Nein"}, {1}, "Sein Term ist alt."};
         panel.retell(german);
         QCOMPARE(panel.caption(), QString("Zweitens."));
         QVERIFY(shows(panel, "Ist es festgeschrieben?"));

@@ -11,6 +11,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollArea>
 
 // A window in which a test plays lessons.
 namespace lessonroom {
@@ -70,6 +71,19 @@ struct Room {
         const auto found = std::ranges::find_if(
             all, [&](const QPushButton* each) { return each->isVisible() && each->text().startsWith(text); });
         return found != all.end() ? *found : nullptr;
+    }
+    // Picks exactly these answers to the lesson's question, and has them checked.
+    void answer(const ui::scenarios::Picks& picks) const
+    {
+        const auto buttons = story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
+        auto* check = story.findChild<QPushButton*>("check");
+        for (std::size_t i = 0; QPushButton* each : buttons) {
+            if (const bool isWanted = picks.contains(i++);
+                each->isCheckable() && isWanted != (check != nullptr && each->isChecked()))
+                each->click();
+        }
+        if (check != nullptr)
+            check->click();
     }
     // Clicks a button of the toolbar, and then an item of its menu.
     [[nodiscard]] bool give(const QString& command, const QString& item) const

@@ -53,7 +53,7 @@ Answers::Answer fill(const QMap<QString, QString>& fields)
         for (const auto& [name, text] : fields.asKeyValueRange())
             named<QLineEdit>(dialog, name)->setText(text);
         if (fields.contains("Question"))
-            dialog.findChildren<QRadioButton*>().at(1)->click();
+            dialog.findChildren<QCheckBox*>().at(2)->click(); // The first allows several answers.
         QTest::keyClick(&dialog, Qt::Key_Return);
     };
 }
@@ -222,7 +222,7 @@ private Q_SLOTS:
             if (!caption.question)
                 continue;
             ++questions;
-            const QString explanation = caption.question->explanations.at(caption.question->right);
+            const QString explanation = ui::scenarios::solutionOf(*caption.question);
             QVERIFY(!room.shows(explanation));
             QTest::keyClick(&room.window, Qt::Key_PageDown);
             QVERIFY(room.shows(explanation));

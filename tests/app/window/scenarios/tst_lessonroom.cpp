@@ -100,8 +100,7 @@ class LessonRoomTest : public QObject {
             if (side.hasMajority.has_value() && room.picture.isVisible()) // A hidden picture is an old one.
                 problems << "a side has the color of a majority or a minority during a question";
         }
-        const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
-        answers.at(caption.question->right)->click();
+        room.answer(caption.question->right);
         settle();
         const auto isNotQuestion = [&](const QWidget& widget) {
             return qobject_cast<const QLabel*>(&widget) != nullptr

@@ -39,11 +39,10 @@ class PathTest : public QObject {
             const auto& question = captions[i].question;
             if ((question || captions[i].isEnd) && !room.goTo(i))
                 return false;
-            if (question)
-                (knowsAnswers
-                     ? room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>().at(question->right)
-                     : room.button("Show answer"))
-                    ->click();
+            if (question && knowsAnswers)
+                room.answer(question->right);
+            else if (question)
+                room.button("Show answer")->click();
         }
         settle();
         return true;

@@ -183,10 +183,14 @@ class PathTextTest : public QObject {
                 return false;
             reader.readScreen();
             const auto& question = captions[i].question;
-            for (qsizetype k = 1; question && k <= question->answers.size();
-                 ++k) { // The right one comes last.
-                const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
-                answers.at((question->right + k) % question->answers.size())->click();
+            for (std::size_t k = 0; question && std::cmp_less(k, question->answers.size()); ++k) {
+                ui::scenarios::Picks wrong = ui::scenarios::afterClick(*question, question->right, k);
+                if (wrong != question->right)
+                    room.answer(wrong);
+                reader.readScreen();
+            }
+            if (question) {
+                room.answer(question->right);
                 reader.readScreen();
             }
         }
@@ -312,7 +316,7 @@ private Q_SLOTS:
                 for (const auto& lines : step.sheet)
                     std::ranges::for_each(lines, [&text](const std::string& line) { text += ' ' + line; });
                 if (step.ask) {
-                    text += ' ' + step.ask->text + ' ' + step.ask->keys.at(step.ask->right).why;
+                    text += ' ' + step.ask->text + ' ' + step.ask->keys.at(*step.ask->right.begin()).why;
                     for (const std::string& answer : step.ask->answers)
                         text += ' ' + answer;
                 }

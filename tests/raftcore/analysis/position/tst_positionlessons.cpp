@@ -242,12 +242,12 @@ private Q_SLOTS:
             const position::Report report = position::reportOn(drawn);
             for (std::size_t i = 0; i < rightAnswers.size(); ++i) {
                 const scenario::Question& question = *lesson.steps[i].ask;
-                rightAnswers[i].insert(question.right);
+                rightAnswers[i].insert_range(question.right);
                 for (std::size_t k = 0; i > 0 && k < question.answers.size();
                      ++k) // No run refutes an answer about the past.
-                    QCOMPARE(question.keys[k].plays.empty(), k == question.right);
+                    QCOMPARE(question.keys[k].plays.empty(), question.right.contains(k));
             }
-            QCOMPARE(lesson.steps[1].ask->answers[lesson.steps[1].ask->right],
+            QCOMPARE(lesson.steps[1].ask->answers[*lesson.steps[1].ask->right.begin()],
                      position::namesOf(report.electable()).toStdString());
             for (const std::string& answer : lesson.steps[1].ask->answers)
                 QCOMPARE(std::ranges::count(answer, 'S'), std::ssize(report.electable()));

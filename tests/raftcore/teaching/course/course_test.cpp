@@ -175,7 +175,7 @@ void TestCourse::studentsCopyKeepsNoSecret()
         const Scenario exercise = must(scenario::find(each.name));
         must(saveStudentsCopy(path, exercise));
         const Scenario copy = must(scenario::load(path));
-        QVERIFY(!questionsOf(copy).front()->hasKey);
+        QVERIFY(!questionsOf(copy).front()->hasKey());
         QVERIFY(!solve(must(assign(copy))));
         for (const std::string language : {".", "de", "zh_CN"}) {
             const auto texts =
@@ -225,7 +225,7 @@ void TestCourse::graderTrustsOnlyTheMoves()
              "over-limit");
 
     QCOMPARE(grade(exercise, good).rightAnswers, 1U);
-    exercise.exercise->questions[0].right = 0; // a key can be corrected afterward
+    exercise.exercise->questions[0].right = {0}; // a key can be corrected afterward
     QCOMPARE(grade(exercise, good).rightAnswers, 0U);
     QCOMPARE(verdictOf(exercise, good), "solved");
 }
