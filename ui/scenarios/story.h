@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/scenario/picks.h"
+#include "ui/theme/choices.h"
 
 #include <QImage>
 #include <QMap>
@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <vector>
 
 // What is told of a scenario, as plain data: the views know nothing of how it is made.
@@ -21,8 +22,7 @@ struct Expected {
     friend bool operator==(const Expected&, const Expected&) = default;
 };
 
-using raft::scenario::AnswerTarget;
-using raft::scenario::Picks;
+using Picks = std::set<std::size_t>; // positions of answers
 
 struct Question { // the person predicts
     QString text;
@@ -31,7 +31,7 @@ struct Question { // the person predicts
     QString why;
     QStringList explanations{}; // one for each answer; may be empty
     QStringList refutations{};  // likewise: the variant that is played for the answer
-    std::vector<AnswerTarget> targets{}; // likewise: the node or entry that the answer stands for
+    std::vector<Choices::Target> targets{}; // likewise: the node or entry that the answer stands for
     bool isMultiple = false;             // Any number of answers can be picked.
     friend bool operator==(const Question&, const Question&) = default;
 };

@@ -47,7 +47,9 @@ std::optional<std::size_t> Choices::ofNode(const raft::NodeId& node) const
 
 std::optional<std::size_t> Choices::ofEntry(raft::Index index, raft::Term term) const
 {
-    return find(all, [&](const auto& target) { return target.isEntry(index, term); });
+    return find(all, [&](const auto& target) {
+        return target.index == index && (target.term == raft::Term() || target.term == term);
+    });
 }
 
 bool Choices::take(std::optional<std::size_t> answer) const

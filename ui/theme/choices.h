@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/scenario/picks.h"
+#include "raftcore/consensus/types.h"
 
 #include <QRectF>
 
@@ -18,8 +18,14 @@ class Theme;
 // The nodes and entries that are the answers to a question. The picture and the logs mark them, and take clicks on them.
 struct Choices {
     enum class Mark : std::uint8_t { None, Offered, Picked, Right, Wrong };
+    struct Target { // a node, an entry in any log, or nothing
+        raft::NodeId node{};
+        raft::Index index{};
+        raft::Term term{}; // 0 = any
+        friend bool operator==(const Target&, const Target&) = default;
+    };
     struct Choice {
-        raft::scenario::AnswerTarget target;
+        Target target;
         Mark mark = Mark::None;
     };
 

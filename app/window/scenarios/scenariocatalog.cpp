@@ -242,7 +242,7 @@ told::Question toldQuestion(const Question& asked, const std::function<QString(c
     told::Question question{say(asked.text), {}, asked.right, say(asked.why)};
     question.isMultiple = asked.isMultiple;
     for (const AnswerTarget& target : asked.targets)
-        question.targets.push_back(target.resolved(names));
+        question.targets.push_back({target.resolved(names).node, target.index, target.term});
     for (const std::string& answer : asked.answers)
         question.answers << say(answer);
     for (const AnswerKey& key : asked.keys) {
