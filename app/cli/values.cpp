@@ -74,7 +74,7 @@ Result<raft::Rule> parseRule(const QString& name)
 {
     if (const auto rule = raft::ruleFromString(name.trimmed().toStdString()))
         return *rule;
-    // People also type the title that the window shows: "persist-votes" for durableVote.
+    // People also type the title that the window shows: "vote-after-fsync" for durableVote.
     std::vector<std::string> spellings;
     for (const raft::RuleInfo& info : raft::allRules())
         spellings.insert(spellings.end(), {std::string(info.name), ui::rules::title(info.rule).toStdString()});

@@ -374,6 +374,9 @@ void ClusterCore::bringUp(const NodeId& id, DiskContents contents)
     ServerNode& node = at(id);
     settleWrites(node);
     bringDisk(node, contents);
+    // The disk may hold a vote from before the rule was turned off. A leader from the start needs its own.
+    if (!replicaOptions(id).raft.rules.isOn(Rule::PersistVotes) && id != m_options.leader.node)
+        contents.restored.votedFor.reset();
     const Restored& restored = contents.restored;
     record(id, startedEvent(restored, contents.diskId));
     if (std::find(m_seen.begin(), m_seen.end(), id) == m_seen.end()) {

@@ -100,6 +100,9 @@ bool contradict(Rule one, Rule other)
     const auto [first, last] = std::minmax(one, other);
     if (first == last || !isChange(last))
         return false;
+    // A trace tells of a cleared vote only by a write without it, so it could not show both of these.
+    if (first == Rule::PersistVotes && last == Rule::AppendClearsVote)
+        return true;
     // These change another handler than the one that their rule is checked in.
     const bool standsAlone =
         last == Rule::AppendClearsVote || last == Rule::MatchIsLastIndex || last == Rule::AcceptOldTerm;

@@ -65,7 +65,8 @@ void Raft::beginWrite(Step& step, Index commit)
         m_snapshotWrite = token;
         m_snapshotHanded = m_snapshot->index;
     }
-    step.out.emplace_back(Persist{token, m_currentTerm, m_votedFor, commit, m_truncateFrom, m_firstUnwritten,
+    const std::optional<NodeId> vote = m_options.rules.isOn(Rule::PersistVotes) ? m_votedFor : std::nullopt;
+    step.out.emplace_back(Persist{token, m_currentTerm, vote, commit, m_truncateFrom, m_firstUnwritten,
                                   m_log.slice(m_firstUnwritten, last), last, m_log.lastTerm(),
                                   m_snapshotUnwritten ? m_snapshot : nullptr, m_snapshotHanded,
                                   m_log.firstIndex(), m_log.baseTerm(), m_hasForgotten});

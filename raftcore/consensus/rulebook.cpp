@@ -45,6 +45,7 @@ const std::vector<RuleInfo>& allRules()
         {Rule::StepDownOnHigherTerm, "stepDownOnHigherTerm", true, "§5.1", Harm::Liveness, 5},
         {Rule::RandomTimeouts, "randomTimeouts", true, "§5.2", Harm::Liveness, 2},
         {Rule::OneVoteATerm, "oneVoteATerm", true, "§5.2", Harm::Safety, 12},
+        {Rule::PersistVotes, "persistVotes", true, "§5.2, dissertation §3.8", Harm::Safety, 12},
         {Rule::DurableVote, "durableVote", true, "§5.2, dissertation §3.8", Harm::Safety, 12},
         {Rule::ElectionRestriction, "electionRestriction", true, "§5.4.1", Harm::Safety, 11},
         {Rule::CountVotersOnce, "countVotersOnce", true, "§5.2", Harm::Safety, 15},

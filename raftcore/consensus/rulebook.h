@@ -19,6 +19,7 @@ enum class Rule : std::uint8_t {
     StepDownOnHigherTerm,   // §5.1: a leader or candidate that sees a higher term becomes a follower
     RandomTimeouts,         // §5.2: each election timeout is drawn anew between two limits
     OneVoteATerm,           // §5.2: a node votes at most once a term
+    PersistVotes,           // Figure 2, State: votedFor is written to the disk, and read back at a restart
     DurableVote,            // §5.2, dissertation §3.8: term and vote are on the disk before the vote is answered
     ElectionRestriction,    // §5.4.1: a vote goes only to a log at least as up to date as the own
     CountVotersOnce,        // §5.2: each voter's answer counts once

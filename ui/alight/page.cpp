@@ -32,7 +32,7 @@ constexpr std::array<LineInfo, lineCount> lines{{
     {Line::HigherTerm, Group::Everybody, QT_TRANSLATE_NOOP("ui::alight", "On seeing a higher term, adopt it and become a follower."), cite::paper("5.1"), {}, Rule::StepDownOnHigherTerm},
     {Line::StaleAnswer, Group::Everybody, QT_TRANSLATE_NOOP("ui::alight", "Ignore replies to requests that are out of date."), cite::paper("5.1"), {}, Rule::IgnoreStaleReplies},
     {Line::RandomTimeout, Group::Everybody, QT_TRANSLATE_NOOP("ui::alight", "Choose election timeouts at random, so that nodes rarely time out together."), cite::paper("5.2"), {}, Rule::RandomTimeouts},
-    {Line::Restart, Group::Everybody, QT_TRANSLATE_NOOP("ui::alight", "Start as a follower, with the term, vote and log found on disk."), cite::paper("5.2"), cite::dissertation("3.8")},
+    {Line::Restart, Group::Everybody, QT_TRANSLATE_NOOP("ui::alight", "Start as a follower, with the term, vote and log found on disk."), cite::paper("5.2"), cite::dissertation("3.8"), Rule::PersistVotes},
 
     {Line::Answer, Group::Followers, QT_TRANSLATE_NOOP("ui::alight", "Reply to requests from candidates and leaders."), cite::paper("5.1")},
     {Line::TimerWound, Group::Followers, QT_TRANSLATE_NOOP("ui::alight", "Reset the election timer on hearing from the current leader or granting a vote."), cite::paper("5.2"), {}, Rule::TimerOnlyForGoodReason},

@@ -51,7 +51,7 @@ QString aboutVote(const RuleBook& book)
 {
     if (!book.isOn(Rule::OneVoteATerm))
         return {};
-    return !book.isOn(Rule::DurableVote) ? Tr::tr("A node has one vote per term: first come, first served.")
+    return !book.isOn(Rule::PersistVotes) || !book.isOn(Rule::DurableVote) ? Tr::tr("A node has one vote per term: first come, first served.")
                                            : Tr::tr("A node has one vote per term: first come, first served. It saves the vote to disk before it replies.");
 }
 
@@ -589,6 +589,8 @@ QString Headline::background(const Event& event) const
             [&](const Stopped&) {
                 if (const NodeState* node = state.node(event.node); node && !node->up && node->durableIndex < node->log.lastIndex())
                     return tr("Its last entries are still on their way to its disk. Only what arrives there survives a restart.");
+                if (!book.isOn(Rule::PersistVotes))
+                    return tr("It forgets its vote, because the rule “%1” is off. After a restart, it can vote again in the same term.").arg(QString(rules::title(Rule::PersistVotes)));
                 return !book.isOn(Rule::DurableVote) || !book.isOn(Rule::DurableEntries)
                            ? tr("Only what has reached its disk survives. A persistence rule is off, so it may lose votes or entries that it has acknowledged.")
                            : tr("Its term, vote and log are on disk and survive a restart. Its role and timers do not.");

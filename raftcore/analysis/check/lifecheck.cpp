@@ -8,6 +8,16 @@ namespace raft::check {
 
 using trace::Property;
 
+namespace {
+
+void markVoteLost(NodeMirror& node, Term term)
+{
+    if (const auto vote = node.votes.find(term); vote != node.votes.end())
+        vote->second.isLost = true;
+}
+
+} // namespace
+
 void LifeCheck::begin(const trace::Event& event, bool runsCode)
 {
     const std::uint64_t before = m_world.n;
@@ -67,6 +77,8 @@ void LifeCheck::on(NodeMirror& node, const trace::Started& started)
         forgetUndurableVotes(node);
         if (!isWhole) {
             reportLostState(node, started);
+            if (node.durable.votedFor && !started.votedFor)
+                markVoteLost(node, started.term);
             adopt(node, started);
         }
     }
@@ -124,7 +136,7 @@ void LifeCheck::forgetUndurableVotes(NodeMirror& node)
     const DiskImage& disk = node.durable;
     node.votes.erase(node.votes.upper_bound(disk.term), node.votes.end());
     const auto last = node.votes.find(disk.term);
-    if (last != node.votes.end() && disk.votedFor != last->second.candidate)
+    if (last != node.votes.end() && disk.votedFor != last->second.candidate && !last->second.isLost)
         node.votes.erase(last);
 }
 
@@ -233,6 +245,8 @@ void LifeCheck::on(NodeMirror& node, const trace::WriteStarted& write)
     if (!write.votedFor && node.changes.isOn(Rule::AppendClearsVote))
         node.votedFor.reset();
     checkWrite(node, write);
+    if (node.votedFor && !write.votedFor)
+        markVoteLost(node, node.term);
     node.lastToken = std::max(node.lastToken, write.token);
     PendingWrite pending;
     pending.token = write.token;

@@ -39,6 +39,7 @@ struct PendingWrite {
 struct GivenVote {
     NodeId candidate;
     std::uint64_t event = 0;
+    bool isLost = false; // by a write or a restart that should have kept it; it still counts
 };
 struct Claim { // what a candidate said of its log when it asked for votes
     Index lastIndex;

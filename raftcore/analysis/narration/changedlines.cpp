@@ -52,6 +52,8 @@ constexpr std::array otherLines{
               RAFT_TRANSLATE_NOOP("ui::rules", "Half of the voters, rounded down, are enough to win and to commit.")},
     OtherLine{Rule::CountVotersOnce, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A candidate counts every vote that arrives, even a second copy.")},
+    OtherLine{Rule::PersistVotes, nullptr,
+              RAFT_TRANSLATE_NOOP("ui::rules", "A node keeps its vote only in memory, and forgets it when it restarts.")},
     OtherLine{Rule::DurableVote, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A node asks for votes, or grants one, before its term and vote are on its disk.")},
     OtherLine{Rule::DurableEntries, nullptr,

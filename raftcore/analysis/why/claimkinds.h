@@ -30,6 +30,11 @@ inline const Fact<Nodes> arePaused{
 inline const Fact<NodeId, Term, Index> diskHolds{
     RAFT_TRANSLATE_NOOP("ui::why", "The disk of %1 keeps term %2, its vote, and its log up to index %3."),
     Plain, cite::dissertation("3.8")};
+inline const Fact<NodeId, Term, Index, Rule> diskLacksVote{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "%1 will restart with term %2 and its log up to index %3, but without a vote, "
+                        "because the rule “%4” is off."),
+    Plain, cite::dissertation("3.8")};
 inline const Fact<Nodes> stalledDisks{
     {RAFT_TRANSLATE_NOOP("ui::why", "The disk of %1 is stalled, and only what is on disk counts."),
      RAFT_TRANSLATE_NOOP("ui::why", "The disks of %1 are stalled, and only what is on disk counts.")},

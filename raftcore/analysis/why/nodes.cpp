@@ -56,10 +56,14 @@ void tellNotRunning(Draft& draft, const NodeState& node)
 void answerNotRunning(Draft& draft, const NodeState& node)
 {
     tellNotRunning(draft, node);
+    const bool hasDisk = !node.up && !node.failure() && draft.evidence.run.knows(Known::Disks);
+    const auto& disk = node.disk.durable;
     if (isRecovering(draft.evidence, node))
         draft.say(says::lostDisks({node.id}));
-    else if (!node.up && !node.failure() && draft.evidence.run.knows(Known::Disks))
-        draft.say(says::diskHolds(node.id, node.disk.durable.term, node.disk.durable.lastIndex));
+    else if (hasDisk && isOn(draft.state, Rule::PersistVotes, node.id))
+        draft.say(says::diskHolds(node.id, disk.term, disk.lastIndex));
+    else if (hasDisk)
+        draft.say(says::diskLacksVote(node.id, disk.term, disk.lastIndex, Rule::PersistVotes));
     draft.advise({Symptom::Kind::NotRunning, node.id});
 }
 

@@ -112,18 +112,18 @@ inline constexpr auto causes = std::to_array<Cause>({
     Cause("slow-machine", Part::Running, Origin::Nowhere, {}, paper("5.6"), {}, "28-timing",
           RAFT_TRANSLATE_NOOP(
               "ui::why", "the machine was too busy for the test's deadlines. Run fewer programs at once.")),
-    Cause("forgot-term", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::DurableVote, "12-lost-vote",
+    Cause("forgot-term", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::PersistVotes, "12-lost-vote",
           nullptr),
-    Cause("forgot-vote", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::DurableVote, "12-lost-vote",
+    Cause("forgot-vote", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::PersistVotes, "12-lost-vote",
           nullptr),
     Cause("forgot-entries", Part::Storage, Origin::Restart, {}, paper("5.3"), Rule::DurableEntries,
           "13-lost-tail", nullptr),
-    Cause("state-not-persisted", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::DurableVote,
+    Cause("state-not-persisted", Part::Storage, Origin::Restart, {}, paper("5.2"), Rule::PersistVotes,
           "12-lost-vote",
           RAFT_TRANSLATE_NOOP(
               "ui::why",
               "currentTerm, votedFor or the log changes without being persisted (Figure 2, State).")),
-    Cause("state-lost-in-restart", Part::Storage, Origin::Message, {}, paper("5.2"), Rule::DurableVote,
+    Cause("state-lost-in-restart", Part::Storage, Origin::Message, {}, paper("5.2"), Rule::PersistVotes,
           "04-leader-crash-and-return",
           RAFT_TRANSLATE_NOOP(
               "ui::why",

@@ -25,7 +25,7 @@ std::optional<MoreMoves> movesThatReach(Rule deviation)
     const auto isAnyOf = [deviation](std::initializer_list<Rule> rules) {
         return std::ranges::count(rules, deviation) > 0;
     };
-    if (isAnyOf({DurableVote, DurableEntries, OwnDiskCounts}))
+    if (isAnyOf({PersistVotes, DurableVote, DurableEntries, OwnDiskCounts}))
         return MoreMoves{.disks = true};
     if (isAnyOf({CountVotersOnce, TruncateOnConflictOnly, AnswerWhatWasAsked, IgnoreStaleReplies,
                  MatchIsLastIndex}))

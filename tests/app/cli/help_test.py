@@ -93,7 +93,7 @@ class HelpTest(unittest.TestCase):
         for arguments, meant in [
                 ("lba", "lab"), ("stats x", "trace stats"), ("trace chek x", "check"), ("help fualts", "faults"),
                 ("lab --ndoes 3", "--nodes"), ("lab -nodes 3", "--nodes"), ("lab --stall-disk S1@1s", "--disk-stall"),
-                ("lab --rule-off prevot", "preVote"), ("soak --rule-off persist-votes", "durableVote"),
+                ("lab --rule-off prevot", "preVote"), ("soak --rule-off vote-after-fsync", "durableVote"),
                 ("lab --rules prod", "production"), ("lab --kill leadr@1s", "leader"),
                 ("lab --loss 5%,form=S1", "from"), ("lab --kill S1@1s,evry=2s", "every"),
                 ("lab --kill S1,fro=2s@1s", "for"), ("lab --tune hartbeat=1ms@1s", "heartbeat"),

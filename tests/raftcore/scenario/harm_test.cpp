@@ -132,7 +132,9 @@ class HarmTest : public QObject {
         RuleBook rules = rulesOf(seed % 3 == 0 ? RuleSet::Figure2 : RuleSet::Basic);
         for (auto count = random() % 3; count > 0;) {
             const Rule rule = allRulesAndChanges().at(random() % allRulesAndChanges().size()).rule;
-            if (movesThatReach(rule) && isWorthOffering(rule, nodes)) {
+            const auto contradictsIt = [rule](Rule other) { return contradict(rule, other); };
+            if (movesThatReach(rule) && isWorthOffering(rule, nodes)
+                && std::ranges::none_of(deviationsOf(rules), contradictsIt)) {
                 deviate(rules, rule);
                 --count;
             }
@@ -196,14 +198,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("moves");
         for (const auto& [name, moves] : std::initializer_list<std::pair<const char*, int>>{
-                 {"oneVoteATerm", 2},       {"strictMajority", 2},       {"electionRestriction", 3},
-                 {"commitWithinMatch", 5},  {"logMatchingCheck", 6},     {"commitOwnTermOnly", 6},
-                 {"durableVote", 4},        {"durableEntries", 5},       {"ownDiskCounts", 5},
-                 {"countVotersOnce", 3},    {"ignoreStaleReplies", 5},   {"truncateOnConflictOnly", 4},
-                 {"answerWhatWasAsked", 6}, {"voteByIndex", 5},          {"voteByTerm", 4},
-                 {"voteByEither", 4},       {"appendClearsVote", 2},     {"matchIsLastIndex", 4},
-                 {"leaderStays", 2},        {"acceptOldTerm", 4},        {"votes=2", 2},
-                 {"copies=2", 3},           {"sessions oneVoteATerm", 2}})
+                 {"oneVoteATerm", 2},       {"strictMajority", 2},        {"electionRestriction", 3},
+                 {"commitWithinMatch", 5},  {"logMatchingCheck", 6},      {"commitOwnTermOnly", 6},
+                 {"durableVote", 4},        {"durableEntries", 5},        {"ownDiskCounts", 5},
+                 {"countVotersOnce", 3},    {"ignoreStaleReplies", 5},    {"truncateOnConflictOnly", 4},
+                 {"answerWhatWasAsked", 6}, {"voteByIndex", 5},           {"voteByTerm", 4},
+                 {"voteByEither", 4},       {"appendClearsVote", 2},      {"matchIsLastIndex", 4},
+                 {"leaderStays", 2},        {"acceptOldTerm", 4},         {"votes=2", 2},
+                 {"copies=2", 3},           {"sessions oneVoteATerm", 2}, {"persistVotes", 3}})
             QTest::newRow(name) << moves;
     }
     void unsafeRunsAreConfirmedAndNeedTheDeviation()

@@ -386,6 +386,10 @@ void Verifiers::addNodeFacts()
     add(says::diskHolds, [](In s, Id id, Term term, Index last) {
         return s.node(id).currentTerm == term && s.node(id).disk.log.lastIndex() == last;
     });
+    add(says::diskLacksVote, [](In s, Id id, Term term, Index last, Rule rule) {
+        return s.node(id).currentTerm == term && s.node(id).disk.log.lastIndex() == last
+            && !s.state.rulesOf(id).isOn(rule);
+    });
     add(says::tooFewDisks, [](In s, const VoterCount& intact) {
         return 2 * intact.have < intact.voters
             && isCountOf(intact, *s.state.members(), [&](Id id) { return !isWiped(s, id); });

@@ -439,6 +439,15 @@ private Q_SLOTS:
         QVERIFY(account.verdict->kind == &says::acknowledged && !account.advice);
     }
 
+    void aCrashedNodeIsSaidToForgetItsVote()
+    {
+        const QLatin1String options(NETWORK "--rule-off persistVotes --kill S2@1s");
+        const Scene scene = sceneOf(options, 1100ms);
+        const std::vector<Claim> claims = claimsOf(firstAccount(scene, ui::NodeRef{NodeId("S2")}));
+        QCOMPARE(std::ranges::count(claims, &says::diskLacksVote, &Claim::kind), 1);
+        askEverything({scene.run, scene.state.n, scene.now}, options);
+    }
+
     void aLearnerIsToldWhomItsPromotionAwaits()
     {
         const Scene scene = sceneOf(

@@ -32,6 +32,24 @@ Outcome secondVote(bool on)
     return of(play);
 }
 
+// S2 votes for S1, and restarts after its disk has finished; then S3 asks in the same term.
+Outcome unwrittenVote(bool on)
+{
+    Play play(3, with(RuleBook::paper(), Rule::PersistVotes, on));
+    play.cluster.campaign(1);
+    play.pass(1, 2);
+    play.pass(2, 1);
+    play.drop(1, 3);
+    play.restart(2);
+    play.drop(1, 2);
+    play.cluster.campaign(3);
+    play.drop(3, 1);
+    play.pass(3, 2);
+    play.pass(2, 3);
+    commandEach(play, 1, 3);
+    return of(play);
+}
+
 // S2 votes for S1, and restarts before its disk has finished; then S3 asks in the same term.
 Outcome forgottenVote(bool on)
 {
@@ -146,6 +164,7 @@ std::vector<Scenario> electionScenarios()
 {
     return {
         {Rule::OneVoteATerm, "one voter is asked by two candidates of one term", "election safety", "", 0, 0, secondVote},
+        {Rule::PersistVotes, "a voter restarts after its write has finished", "election safety", "", 0, 0, unwrittenVote},
         {Rule::DurableVote, "a voter restarts before its vote is on the disk", "election safety", "", 0, 0, forgottenVote},
         {Rule::ElectionRestriction, "a candidate lacks a committed entry", "leader completeness", "", 0, 0, shorterLogStands},
         {Rule::CountVotersOnce, "a vote arrives twice", "election safety", "", 0, 0, doubledVote},

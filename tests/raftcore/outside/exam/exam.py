@@ -125,6 +125,7 @@ SAMPLE = {"heartbeat-clears-vote", "old-term-committed", "lock-held-while-applyi
 ITEM_OF_RULE = {
     "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
     "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
+    "persistVotes": "restart-between-votes",
     "electionRestriction": "longer-older-log", "countVotersOnce": "doubled-vote", "strictMajority": "half-the-votes",
     "timerOnlyForGoodReason": "stale-candidate", "logMatchingCheck": "diverged-heartbeat",
     "truncateOnConflictOnly": "late-duplicate", "commitWithinMatch": "commit-beyond-match",

@@ -289,6 +289,12 @@ private Q_SLOTS:
         QVERIFY(check::checkTrace(*trace::loadFile(oldRecording("two-nodes"))->store).holds());
     }
 
+    // It was recorded when "durableVote" had the title "Persist votes", and its leader restarts with its vote.
+    void aRunWithEarlyRepliesStillKeepsItsVotes()
+    {
+        QCOMPARE(QString::fromStdString(replayFile(oldRecording("early-votes"))->reason), "");
+    }
+
     void aForkOfAnOlderStandstillRecovers()
     {
         const auto loaded = trace::loadFile(oldRecording("standstill"));

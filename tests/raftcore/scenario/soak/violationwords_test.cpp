@@ -62,6 +62,7 @@ private Q_SLOTS:
         const char* onDisk = "a follower acknowledges only what is on its disk";
         const char* fresh = "a read sees every entry committed before it";
         QTest::newRow("oneVoteATerm") << 4 << "one vote per term";
+        QTest::newRow("persistVotes") << 1 << "a node writes its vote to disk";
         QTest::newRow("durableVote") << 1
                                      << "a candidate's term and vote are on disk before it requests votes";
         QTest::newRow("electionRestriction") << 1 << "votes go only to up-to-date logs";
@@ -109,6 +110,51 @@ private Q_SLOTS:
         options.nodes = 1;
         QCOMPARE(requirementsAfter(options, 100ms),
                  QStringList{"a candidate counts its own vote only if that vote is on its disk"});
+    }
+
+    // S2 votes for S1, restarts twice, and is asked by S3 in the same term.
+    void aForgottenVoteElectsTwoLeaders_data()
+    {
+        QTest::addColumn<QString>("rule");
+        QTest::addColumn<int>("offFrom"); // in milliseconds
+        QTest::addColumn<int>("leaders");
+        QTest::newRow("never written") << "persistVotes" << 1 << 2;
+        QTest::newRow("written before the rule is turned off") << "persistVotes" << 150 << 2;
+        QTest::newRow("an early reply alone forgets nothing") << "durableVote" << 1 << 1;
+    }
+    void aForgottenVoteElectsTwoLeaders()
+    {
+        QFETCH(QString, rule);
+        QFETCH(int, offFrom);
+        QFETCH(int, leaders);
+        namespace command = cluster::command;
+        const NodeId s1("S1"), s2("S2"), s3("S3");
+        cluster::LabOptions options;
+        options.nodes = 3;
+        options.rules = RuleBook::paper();
+        options.electionsByHand = true;
+        options.schedule = {
+            test::at(offFrom, command::SetRule{ruleFromString(rule.toStdString()).value_or(Rule()), false}),
+            test::at(2, command::CutLink{s1, s3}),
+            test::at(2, command::CutLink{s3, s1}),
+            test::at(10, command::TimeOutNode{s1}),
+            test::at(200, command::CutLink{s1, s2}),
+            test::at(210, command::KillNode{s2}),
+            test::at(220, command::StartNode{s2}),
+            test::at(250, command::KillNode{s2}),
+            test::at(260, command::StartNode{s2}),
+            test::at(300, command::TimeOutNode{s3})};
+        options.rules.set(Rule::NoOpAtTermStart, false); // S2 would deny its vote to the shorter log of S3.
+        cluster::Lab lab(options, test::judges());
+        lab.runUntil(400ms);
+        int wins = 0;
+        lab.trace()->forEach(1, lab.trace()->size(), [&wins](const trace::Event& event) {
+            const auto* role = std::get_if<RoleChanged>(&event.body);
+            wins += role != nullptr && role->to == Role::Leader && role->term == Term(1) ? 1 : 0;
+            return true;
+        });
+        QCOMPARE(wins, leaders);
+        QCOMPARE(requirementsIn(*lab.trace()).contains("one vote per term"), leaders == 2);
     }
 
     // Random runs hardly ever break these two rules.
