@@ -79,6 +79,7 @@ raftarium_library(app_window COLD
     scenarios/lessonplayer.cpp scenarios/lessonplayer.h
     scenarios/lessonpositions.cpp
     scenarios/quizplayer.cpp scenarios/quizplayer.h
+    scenarios/runcaptions.cpp scenarios/runcaptions.h
     scenarios/scenariocatalog.cpp scenarios/scenariocatalog.h
     scenarios/scenariopictures.cpp scenarios/scenariopictures.h
     scenarios/spotlight.cpp scenarios/spotlight.h

@@ -5,7 +5,7 @@ raftarium_library(raftcore_scenario COLD
     nodes.cpp planwriter.cpp positionlesson.cpp practice.cpp report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
     variantopening.cpp
   SOURCES
-    library.cpp player.cpp scenariofiles.cpp
+    library.cpp player.cpp retrace.cpp scenariofiles.cpp
   LINK raftcore_cluster raftcore_check raftcore_index raftcore_position raftcore_trace Qt6::Core)
 add_subdirectory(harm)
 if(NOT Qt6_FOUND)

@@ -15,12 +15,15 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/keptrun.h"
+#include "raftcore/scenario/retrace.h"
 #include "ui/session/session.h"
 
 #include <QMainWindow>
 #include <QMessageBox>
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 namespace app {
 
@@ -34,6 +37,51 @@ struct OpenedDraft {
     LessonDraft draft;
     raft::Result<std::unique_ptr<raft::cluster::Lab>> lab;
 };
+
+// A run that did not begin in a Lab: as a Lab repeats it, or else as a run in which its commands come to as much.
+raft::Result<raft::scenario::KeptRun> keepRecorded(const raft::trace::TraceStore& run,
+                                                   std::optional<raft::Time>& differsAt,
+                                                   const BackgroundWork::Progress& progress)
+{
+    auto similar = raft::scenario::keepRun(run, [&run](raft::Time at, const raft::cluster::Command& command) {
+        return ui::deedAt(at, raft::cluster::toJson(command), &run).toStdString();
+    });
+    if (!similar)
+        return similar;
+    const raft::scenario::Retraced retraced =
+        raft::scenario::retrace(run, similar->scenario.cluster, progress);
+    differsAt = retraced.differsAt;
+    const raft::cluster::Lab& lab = *retraced.lab;
+    return differsAt ? similar : raft::scenario::keepLab(lab.options(), lab.schedule(), *lab.trace());
+}
+
+// The box is not modal, so that the author can compare the two runs while it is open.
+void reportDifference(QWidget& window, raft::Time at, const std::vector<std::string>& leftOut)
+{
+    QString words = LessonController::tr(
+                        "The Lab could not repeat your run up to %1. The lesson gives your commands at their "
+                        "times, but may have other leaders or entries. Preview it before you save it.")
+                        .arg(QString(ui::text::clock(at)));
+    if (!leftOut.empty())
+        words += QLatin1String("\n\n") + LessonController::tr("The details list what the lesson leaves out.");
+    auto* box = new QMessageBox(QMessageBox::Warning, LessonController::tr("New lesson"), words,
+                                QMessageBox::Ok, &window);
+    box->setDetailedText(
+        QString::fromStdString(leftOut | std::views::join_with('\n') | std::ranges::to<std::string>()));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setModal(false);
+    box->show();
+}
+
+IsByUser givenByHandIn(const LessonDraft::Schedule& schedule)
+{
+    std::set<std::uint64_t> events;
+    for (const raft::cluster::Planned& planned : schedule) {
+        if (planned.byHand && !planned.refused)
+            events.insert(planned.events + 1);
+    }
+    return [events](std::uint64_t n) { return events.contains(n); };
+}
 
 } // namespace
 
@@ -115,6 +163,7 @@ void LessonController::edit()
     if (m_editor->isOn())
         return m_editor->returnToDraft();
     Scenario edited = *playing();
+    edited.names = ui::text::names();
     edited.isPractice = false; // The draft keeps the logs that are shown.
     prepare(edited.title, false,
             [this, lesson = edited](const BackgroundWork::Progress& progress) -> Prepared {
@@ -122,11 +171,15 @@ void LessonController::edit()
                 if (!opened->lab)
                     return opened->lab.error();
                 opened->draft.recognizeGeneratedCaptions(*(*opened->lab)->trace());
-                return Opening{{std::move(*opened->lab)}, [this, opened] {
+                return Opening{{std::move(*opened->lab)},
+                               [this, opened] {
                                    m_editor->begin(std::move(opened->draft),
                                                    m_context.keeper.branches().current());
                                    return m_editor;
-                               }};
+                               },
+                               {},
+                               false,
+                               lesson.names};
             });
 }
 
@@ -139,31 +192,29 @@ void LessonController::editRun()
                           const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
         if (!run->waitUntilLoaded(progress))
             return [] { };
-        const auto leftOut = [&run](raft::Time at, const raft::cluster::Command& command) {
-            return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
-        };
-        const auto kept = lab && !lab->isRebuilt() && !lab->options().program
-            ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run)
-            : raft::scenario::keepRun(*run, leftOut);
+        const bool isOfLab = lab && !lab->isRebuilt() && !lab->options().program;
+        std::optional<raft::Time> differsAt;
+        const auto kept = isOfLab ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run)
+                                  : keepRecorded(*run, differsAt, progress);
         const auto opened = kept ? std::make_shared<OpenedDraft>(kept->scenario, progress) : nullptr;
-        return [this, kept, opened, lab] {
-            if (!kept || !opened->lab)
-                return complain(&m_context.window, Deed::KeepAsScenario,
-                                kept ? opened->lab.error() : kept.error());
+        if (!kept || !opened->lab) {
+            return [this, error = kept ? opened->lab.error() : kept.error()] {
+                complain(&m_context.window, Deed::KeepAsScenario, error);
+            };
+        }
+        opened->draft = isOfLab ? LessonDraft::describing(*run, givenByHandIn(lab->schedule()))
+                                : LessonDraft::describing(*(*opened->lab)->trace());
+        return [this, leftOut = kept->leftOut, opened, lab, isOfLab, differsAt] {
             m_context.document.setActivity(nullptr);
-            if (!kept->isExact || m_context.keeper.lab() != lab
+            if (!isOfLab || m_context.keeper.lab() != lab
                 || !std::ranges::all_of(lab->schedule(), &raft::cluster::Planned::byHand))
                 m_context.keeper.showBranch(m_context.keeper.addBeside(
                     std::move(*opened->lab), nullptr, m_context.session.rate(), tr("Lesson")));
-            m_editor->begin(LessonDraft::describing(*m_context.session.trace()),
-                            m_context.keeper.branches().current(), m_context.document.hasUnsavedWork());
+            m_editor->begin(std::move(opened->draft), m_context.keeper.branches().current(),
+                            m_context.document.hasUnsavedWork());
             m_context.document.setActivity(m_editor);
-            if (!kept->isExact)
-                m_context.say(
-                    tr("Your commands were repeated in the Lab, so details of the run may differ."));
-            reportOmissions(&m_context.window,
-                            tr("A scenario cannot express these commands, so they are left out:"),
-                            kept->leftOut);
+            if (differsAt)
+                reportDifference(m_context.window, *differsAt, leftOut);
         };
     };
     m_preparing.begin(tr("New lesson"), tr("Replaying the run…"), work);
@@ -181,6 +232,7 @@ void LessonController::exportPage(bool isCourse)
         lesson = playing() ? *playing() : m_editor->lesson();
         if (!lesson)
             return;
+        lesson->names = ui::text::names();
     }
     const QString title = tr("Export web page");
     const QString name = fileNameFor(lesson ? lesson->title : course.title) + QLatin1String(".html");

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessondraft.h"
 
-#include "app/window/common/tr.h"
 #include "app/window/document/clusterkeeper.h"
-#include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/teaching/course/preparation.h"
 #include "raftcore/teaching/course/solution.h"
 #include "raftcore/teaching/course/submission.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace app {
@@ -44,6 +43,8 @@ Step selfContained(const LessonDraft::Note& note)
     std::vector<std::string*> texts{&step.caption, &step.why};
     if (step.ask) {
         step.ask->in.clear();
+        for (raft::scenario::AnswerTarget& target : step.ask->targets)
+            target = target.resolved(note.names);
         texts.insert(texts.end(), {&step.ask->text, &step.ask->why});
         for (std::string& answer : step.ask->answers)
             texts.push_back(&answer);
@@ -161,32 +162,22 @@ void LessonDraft::recognizeGeneratedCaptions(const TraceStore& run)
     const LessonDraft generated = describing(run);
     for (Note& note : notes) {
         for (const Note& each : generated.notes) {
-            if (each.place.event.n == note.place.event.n && each.step.caption == note.step.caption
-                && !note.step.ask && note.step.why.empty())
+            if (each.place.at == note.place.at && each.step.caption == note.step.caption && !note.step.ask
+                && note.step.why.empty())
                 note.subject = each.subject;
         }
     }
 }
 
-LessonDraft LessonDraft::describing(const TraceStore& run)
+LessonDraft LessonDraft::describing(const TraceStore& run, const IsByUser& isByUser)
 {
-    std::vector<raft::trace::Event> commands;
-    run.forEach(1, run.size(), [&commands](const raft::trace::Event& event) {
-        if (std::holds_alternative<raft::trace::CommandGiven>(event.body))
-            commands.push_back(event);
-        return true;
-    });
     constexpr std::size_t maxCaptions = raft::scenario::mostSteps / 2; // The author needs room too.
     LessonDraft draft;
-    std::uint64_t described = 0;
-    for (const raft::trace::Event& command : commands) {
-        const bool isNew = command.n > described && draft.notes.size() < maxCaptions;
-        if (const auto action = isNew ? ui::userActionAt(run, command.n) : std::nullopt) {
-            described = action->last;
-            draft.notes.push_back({.place = {run, command.n - 1, command.t}, .subject = command});
-            draft.notes.back().step.caption =
-                Tr::tr("You %1.", "what you do").arg(QString(action->words)).toStdString();
-        }
+    for (const RunCaption& caption : captionsOf(run, isByUser) | std::views::take(maxCaptions)) {
+        Note& note = draft.notes.emplace_back(RunPlace(run, caption.after, {}));
+        note.place.at = note.place.event.t;
+        note.step.caption = caption.words.toStdString();
+        (void)run.read(caption.subject, note.subject.emplace());
     }
     return draft;
 }
@@ -286,12 +277,13 @@ void LessonDraft::replaceSteps(Scenario& out, const TraceStore& run) const
     std::vector<Note> told;
     for (const Note& note : notes) {
         if (!note.isOutdatedIn(run) && !isPastStart(note) && !isExerciseQuestion(note))
-            told.push_back({note.place, selfContained(note)});
+            told.push_back({.place = note.place, .step = selfContained(note), .subject = note.subject});
     }
-    // A lesson ends at its last caption, unless commands follow, whose effects should be seen too.
+    // A lesson ends at the author's last caption, unless commands follow, whose effects should be seen too. After a
+    // generated caption, it plays the rest of the run.
     Schedule& commands = out.cluster.schedule;
     const bool endsAtNote = !start && !told.empty()
-        && (commands.empty() || commands.back().at < told.back().place.at
+        && ((!told.back().subject && (commands.empty() || commands.back().at < told.back().place.at))
             || told.back().place.event.n >= run.size());
     if (!endsAtNote)
         told.push_back({start.value_or(RunPlace(run, run.size(), run.lastTime()))});

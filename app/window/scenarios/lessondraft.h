@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/window/scenarios/runcaptions.h"
 #include "raftcore/scenario/runner.h"
 
 #include <QJsonObject>
@@ -42,7 +43,7 @@ public:
         }
     };
 
-    static LessonDraft describing(const raft::trace::TraceStore& run); // with a caption for each action
+    static LessonDraft describing(const raft::trace::TraceStore& run, const IsByUser& isByUser = {});
     // Takes the lesson apart. The Lab is at the end of its run, including an exercise's solution, and each command can be undone.
     raft::Result<std::unique_ptr<raft::cluster::Lab>> open(raft::scenario::Scenario opened,
                                                            const raft::scenario::Progress& progress);

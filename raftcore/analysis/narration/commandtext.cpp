@@ -19,7 +19,7 @@ namespace fault = raft::trace::fault;
 
 namespace {
 
-// "AppendEntries S3 → S4"; nothing where it is not known. Most packets were sent a moment before.
+// "the packet “AppendEntries” from S3 to S4"; nothing where it is not known. Most packets were sent a moment before.
 Text packetIn(const trace::TraceStore& run, std::uint64_t number, std::uint64_t n)
 {
     constexpr std::uint64_t stretch = 4'096;
@@ -28,7 +28,7 @@ Text packetIn(const trace::TraceStore& run, std::uint64_t number, std::uint64_t 
         run.forEach(end > stretch ? end - stretch : 1, end - 1, [&](const trace::Event& event) {
             const auto* sent = std::get_if<trace::PacketSent>(&event.body);
             if (sent && sent->id.number == number)
-                found = Text("%1 %2 → %3").arg(Narrator::messageName(kindOf(sent->msg)), text::of(event.node), text::of(sent->to));
+                found = Narrator::tr("the packet “%1” from %2 to %3", "you drop …").arg(Narrator::messageName(kindOf(sent->msg)), text::of(event.node), text::of(sent->to));
             return found.isEmpty();
         });
     }
@@ -57,7 +57,7 @@ public:
         const Text known = m_run ? packetIn(*m_run, value<std::uint64_t>("packet"), m_n) : Text();
         if (!known.isEmpty())
             return known;
-        return Text(toString(PacketId{value<std::uint64_t>("packet"), static_cast<std::uint8_t>(value<std::uint64_t>("copies"))}));
+        return Narrator::tr("packet %1", "you drop …").arg(toString(PacketId{value<std::uint64_t>("packet"), static_cast<std::uint8_t>(value<std::uint64_t>("copies"))}));
     }
     std::optional<trace::FaultBegan> healed() const { return m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt; }
     trace::DataCenters dataCenters() const
@@ -81,16 +81,16 @@ Text handOn(const Given& x)
     const std::string what = x.value<std::string>("what");
     const Text packet = x.packet();
     if (what == "drop")
-        return Narrator::tr("drop packet %1", "you …").arg(packet);
+        return Narrator::tr("drop %1", "you …, a packet").arg(packet);
     if (what == "deliver-now")
-        return Narrator::tr("deliver packet %1 immediately", "you …").arg(packet);
+        return Narrator::tr("deliver %1 immediately", "you …, a packet").arg(packet);
     if (what == "duplicate")
-        return Narrator::tr("duplicate packet %1", "you …").arg(packet);
+        return Narrator::tr("duplicate %1", "you …, a packet").arg(packet);
     if (what == "hold")
-        return Narrator::tr("hold packet %1", "you …").arg(packet);
+        return Narrator::tr("hold %1", "you …, a packet").arg(packet);
     if (what == "release")
-        return Narrator::tr("release packet %1", "you …").arg(packet);
-    return Narrator::tr("let other packets overtake packet %1", "you …").arg(packet);
+        return Narrator::tr("release %1", "you …, a packet").arg(packet);
+    return Narrator::tr("let other packets overtake %1", "you …, a packet").arg(packet);
 }
 
 Text injecting(const Given& x)
@@ -157,7 +157,7 @@ Text moving(const Given& x)
     if (what == "stall-disk")
         return Narrator::deed(fault::StallDisk{x.node()});
     if (what == "late-message")
-        return Narrator::tr("send packet %1 again", "you …").arg(x.packet());
+        return Narrator::tr("send %1 again", "you …, a packet").arg(x.packet());
     const Text words = what == "election" ? Narrator::tr("let %1 stand for election and reach %2", "you …")
         : what == "read"                  ? Narrator::tr("let %1 serve a read and reach %2", "you …")
         : what == "write"                 ? Narrator::tr("let %1 take a write and reach %2", "you …")
@@ -186,7 +186,7 @@ const std::map<std::string_view, Sentence> sentences{
          return x.isOn() ? Narrator::deed(fault::Hold{{x.node("from")}, {x.node("to")}}) : Narrator::tr("release the packets from %1 to %2", "you …").arg(x.name("from"), x.name("to"));
      }},
     {"packet", handOn},
-    {"replay-packet", [](const Given& x) { return Narrator::tr("send packet %1 again", "you …").arg(x.packet()); }},
+    {"replay-packet", [](const Given& x) { return Narrator::tr("send %1 again", "you …, a packet").arg(x.packet()); }},
     {"append", appending},
     {"range", [](const Given& x) {
          return x.at(x.value<std::uint64_t>("to") == 0 ? Narrator::tr("read the entries from %1 to the end", "you …").arg(x.number("from"))

@@ -243,7 +243,9 @@ private Q_SLOTS:
         const Fixture app;
         const auto* list =
             app->findChild<QWidget*>(QStringLiteral("lessonEditor"))->findChild<QListWidget*>();
-        const auto isLeftOut = [list] { return list->item(0)->text().contains(u"Not saved"); };
+        const auto isLeftOut = [list] {
+            return list->item(1)->text().contains(u"Not saved");
+        }; // after the election
         QVERIFY(app->startPausedLab() && app->run("node.kill", "S2") && app->pass(1s)
                 && app->run("cluster.saveScenario"));
         EVENTUALLY(list->isVisible());
@@ -253,7 +255,7 @@ private Q_SLOTS:
         EVENTUALLY(list->isVisible());
         QVERIFY(!isLeftOut());
         QVERIFY(app->run("edit.undo"));
-        QVERIFY2(isLeftOut(), qPrintable(list->item(0)->text()));
+        QVERIFY2(isLeftOut(), qPrintable(list->item(1)->text()));
         QVERIFY(app->run("edit.redo") && !isLeftOut());
     }
 

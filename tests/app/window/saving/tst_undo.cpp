@@ -95,8 +95,9 @@ private Q_SLOTS:
         const auto* captions = app->findChild<QWidget*>("lessonEditor")->findChild<QListWidget*>();
         QVERIFY(app->run("cluster.saveScenario"));
         EVENTUALLY(captions->isVisible());
-        QCOMPARE(captions->count(), std::ssize(actions));
-        for (int i = 0; const auto& action : actions) {
+        const int elections = isLive ? 0 : 1; // before the first action
+        QCOMPARE(captions->count(), elections + std::ssize(actions));
+        for (int i = elections; const auto& action : actions) {
             const QString caption = captions->item(i++)->text();
             QVERIFY2(caption.endsWith(QString(" s   %1.").arg(action.first)), qPrintable(caption));
         }

@@ -289,7 +289,7 @@ private Q_SLOTS:
         run.append(Time(1), NodeId("S3"), PacketSent{PacketId{7, 0}, NodeId("S4"), RequestVote{}});
         run.append(Time(2), NodeId(), FaultBegan{1, fault::Cut{{NodeId("S1")}, {NodeId("S2")}}});
         const auto inRun = [&run](const cluster::Command& command) { return ui::deedAt(Time(3), cluster::toJson(command), &run); };
-        QCOMPARE(inRun(c::HandlePacket{7, 0, c::HandlePacket::What::Drop, 1, {}}), QStringLiteral("At 0.000 s you drop packet RequestVote S3 → S4."));
+        QCOMPARE(inRun(c::HandlePacket{7, 0, c::HandlePacket::What::Drop, 1, {}}), QStringLiteral("At 0.000 s you drop the packet “RequestVote” from S3 to S4."));
         QCOMPARE(inRun(c::Heal{1}), QStringLiteral("At 0.000 s you restore S1 → S2."));
         const ui::Story story = Narrator().tell({1, Time(), NodeId(), CommandGiven{0, R"({"do":"kill-leader"})"}});
         QCOMPARE(story.subject + QLatin1Char(' ') + story.sentence, QStringLiteral("you kill the leader"));
