@@ -6,6 +6,7 @@
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QClipboard>
 #include <QDialogButtonBox>
 #include <QGuiApplication>
@@ -13,27 +14,35 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollBar>
+#include <QShortcut>
+#include <QTextBlock>
 #include <QVBoxLayout>
 
 namespace ui {
 
 using raft::position::Demonstration;
 
-// One question and its answer.
+// The questions, each with its answer once that is revealed.
 class PositionDialog::AnswerView : public TextView {
 public:
-    AnswerView(const char* name, ThemeManager& themes, QWidget* parent) : TextView(themes, parent)
+    AnswerView(ThemeManager& themes, QWidget* parent) : TextView(themes, parent)
     {
-        setObjectName(QLatin1String(name));
-        setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The grid gets its room first.
-        setMinimumHeight(static_cast<int>(themes.theme().scaled(120)));
+        setObjectName(QStringLiteral("answers"));
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     }
 
-    void begin(const QString& question, const QString& verdict)
+    void begin()
     {
-        m_shown = {{question, FontRole::Heading, ColorRole::Text, 2}, {verdict, FontRole::BodyStrong}};
+        m_shown.clear();
         m_links.clear();
-        setAccessibleName(question);
+        m_headings.clear();
+    }
+    void addQuestion(const QString& question, bool isOpen)
+    {
+        m_headings.push_back(static_cast<int>(m_shown.size()));
+        add({question, FontRole::Heading, isOpen ? ColorRole::Text : ColorRole::TextMuted,
+             m_shown.empty() ? 0.0 : 12.0});
     }
     void add(Line line)
     {
@@ -51,16 +60,11 @@ public:
         setLines(m_shown);
         setAccessibleDescription(allText());
     }
-    // Beside the table of a repair, there is room for only one view, so it shows the answers of the hidden ones too.
-    void finishBetween(const AnswerView& before, const AnswerView& after)
+    void scrollTo(Question question)
     {
-        if (before.isHidden()) {
-            m_shown.insert(m_shown.begin(), before.m_shown.begin(), before.m_shown.end());
-            m_shown.insert(m_shown.end(), after.m_shown.begin(), after.m_shown.end());
-            for (Line& line : std::span(m_shown).subspan(1))
-                line.gap = line.font == FontRole::Heading ? 12 : line.gap;
-        }
-        finish();
+        const QTextBlock heading = document()->findBlockByNumber(m_headings.at(std::to_underlying(question)));
+        verticalScrollBar()->setValue(
+            static_cast<int>(document()->documentLayout()->blockBoundingRect(heading).top()));
     }
 
     void activate(int item) override
@@ -81,6 +85,7 @@ protected:
 private:
     std::vector<Line> m_shown;
     std::vector<std::function<void()>> m_links;
+    std::vector<int> m_headings; // their lines
 };
 
 PositionDialog::PositionDialog(const QString& text, const raft::Result<std::string>& onScreen,
@@ -90,12 +95,9 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     , m_text(new QPlainTextEdit(text, this))
     , m_note(new QLabel(this))
     , m_grid(new PositionGrid(m_model, themes, this))
-    , m_occurrence(new AnswerView("occurrence", themes, this))
-    , m_election(new AnswerView("election", themes, this))
-    , m_fate(new AnswerView("fate", themes, this))
+    , m_answers(new AnswerView(themes, this))
     , m_repair(new RepairView(themes, this))
     , m_offers(new QHBoxLayout)
-
 {
     m_text->setTabChangesFocus(true);
     m_text->setFont(themes.theme().font(FontRole::Mono));
@@ -103,34 +105,46 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
     m_note->setFont(themes.theme().font(FontRole::Small));
-    auto* answers = new QHBoxLayout;
-    answers->addWidget(m_repair, 12);
-    answers->addWidget(m_occurrence, 3);
-    answers->addWidget(m_election, 4);
-    answers->addWidget(m_fate, 4);
     m_offers->addWidget(m_note, 1);
+    auto* logs = new QVBoxLayout;
+    logs->addLayout(makeSources(onScreen));
+    logs->addLayout(m_offers);
+    logs->addWidget(m_grid);
+    logs->addWidget(makeGridButtons());
+    logs->addWidget(m_repair, 1);
+    logs->addStretch();
+    auto* sides = new QHBoxLayout;
+    sides->addLayout(logs, 6);
+    sides->addWidget(m_answers, 5);
     auto* layout = new QVBoxLayout(this);
-    layout->addLayout(makeSources(onScreen));
-    layout->addLayout(m_offers);
-    layout->addWidget(m_grid);
-    layout->addLayout(makeGridButtons());
-    layout->addLayout(answers, 1);
+    layout->addLayout(sides, 1);
     layout->addWidget(makeDialogButtons());
+    // Clickers send either pair. The text and the grid keep the arrow keys while they have the focus.
+    for (const auto& [key, step] :
+         {std::pair(Qt::Key_PageDown, 1), {Qt::Key_Right, 1}, {Qt::Key_PageUp, -1}, {Qt::Key_Left, -1}})
+        connect(new QShortcut(key, this), &QShortcut::activated, this,
+                [this, step] { reveal(std::min(m_revealed, questionCount()) + step); });
     connect(m_text, &QPlainTextEdit::textChanged, this, &PositionDialog::readText);
     connect(&m_model, &PositionModel::edited, this, [this] { writeText(m_model.position()); });
     connect(m_repair, &RepairView::switched, this, &PositionDialog::ask);
-    connect(m_grid->selectionModel(), &QItemSelectionModel::currentChanged, this, &PositionDialog::showFate);
+    connect(m_grid->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
+        showAnswers();
+        if (isRevealed(Question::Fate) && m_model.entryAt(m_grid->currentIndex()))
+            m_answers->scrollTo(Question::Fate);
+    });
     connect(m_grid, &PositionGrid::pasteWanted, this, [this] {
         m_text->selectAll();
         m_text->insertPlainText(QGuiApplication::clipboard()->text());
     });
     connect(m_grid, &PositionGrid::undoWanted, m_text, &QPlainTextEdit::undo);
     connect(m_grid, &PositionGrid::redoWanted, m_text, &QPlainTextEdit::redo);
-    takeRoom({1000, 800}, themes.theme());
+    takeRoom({1200, 640}, themes.theme());
     say([this] {
         setWindowTitle(tr("New from logs"));
         m_text->setAccessibleName(tr("Logs as text"));
         m_grid->setAccessibleName(tr("Logs"));
+        m_answers->setAccessibleName(tr("Questions and answers"));
+        showAnswers();
         readText();
     });
 }
@@ -142,6 +156,7 @@ QLayout* PositionDialog::makeSources(const raft::Result<std::string>& onScreen)
     const auto offer = [this, menu](std::function<QString()> title, const std::string& text) {
         return say(menu->addAction(QString(), this,
                                    [this, text] {
+                                       reveal(0); // These logs are a new question.
                                        m_text->selectAll();
                                        m_text->insertPlainText(
                                            QString::fromStdString(text)); // so that it can be undone
@@ -166,9 +181,11 @@ QLayout* PositionDialog::makeSources(const raft::Result<std::string>& onScreen)
     return row;
 }
 
-QLayout* PositionDialog::makeGridButtons()
+QWidget* PositionDialog::makeGridButtons()
 {
-    auto* row = new FlowLayout(nullptr, m_themes.theme().pixels(SizeRole::GapTiny));
+    m_gridButtons = new QWidget(this);
+    auto* row = new FlowLayout(m_gridButtons, m_themes.theme().pixels(SizeRole::GapTiny));
+    row->setContentsMargins({});
     const auto add = [&](std::function<QString()> title, std::function<void()> action,
                          std::function<bool()> applies) {
         auto* button = say(new QPushButton(this), std::move(title));
@@ -192,7 +209,7 @@ QLayout* PositionDialog::makeGridButtons()
         [this] { return m_model.position().size() < raft::position::maxNodes; });
     add([] { return tr("Remove node"); }, [this] { m_grid->removeNode(); },
         [this] { return m_model.rowCount() > 1; });
-    return row;
+    return m_gridButtons;
 }
 
 QWidget* PositionDialog::makeDialogButtons()
@@ -200,6 +217,22 @@ QWidget* PositionDialog::makeDialogButtons()
     auto* box = new QDialogButtonBox(QDialogButtonBox::Close, this);
     box->button(QDialogButtonBox::Close)->setAutoDefault(false);
     connect(box, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    for (const int step : {1, -1}) {
+        QPushButton* button = say(box->addButton(QString(), QDialogButtonBox::ResetRole), [step] {
+            return step > 0 ? tr("Reveal", "an answer") : tr("Hide", "an answer");
+        });
+        say([button, step] {
+            button->setToolTip(step > 0 ? tr("Reveals the next answer (PageDown).")
+                                        : tr("Hides the last answer (PageUp)."));
+        });
+        button->setAutoDefault(false);
+        if (step > 0)
+            m_reveal = button;
+        connect(button, &QPushButton::clicked, this,
+                [this, step] { reveal(std::min(m_revealed, questionCount()) + step); });
+        m_buttons.emplace_back(
+            button, [this, step] { return step > 0 ? m_revealed < questionCount() : m_revealed > 0; });
+    }
     for (const bool skips : {false, true}) {
         QPushButton* button = say(box->addButton(QString(), QDialogButtonBox::ActionRole),
                                   [skips] { return skips ? tr("Skip to its end") : tr("Play the run"); });
@@ -208,16 +241,19 @@ QWidget* PositionDialog::makeDialogButtons()
             m_playRun = button;
         connect(button, &QPushButton::clicked, this, [this, skips] {
             m_skipsToEnd = skips;
-            choose(Demonstration::Kind::History);
+            m_report->occurrence.plan ? choose(Demonstration::Kind::History) : reveal(1);
         });
-        m_buttons.emplace_back(button, [this] { return m_report && m_report->occurrence.plan; });
+        // A disabled button would give the first answer away.
+        m_buttons.emplace_back(button,
+                               [this] { return m_report && (m_report->occurrence.plan || m_revealed == 0); });
     }
     m_playRepair =
         say(box->addButton(QString(), QDialogButtonBox::ActionRole), [] { return tr("Play the repair"); });
     m_playRepair->setAutoDefault(false);
     m_playRepair->hide();
-    setKind(m_playRepair, "primary");
     connect(m_playRepair, &QPushButton::clicked, this, [this] {
+        if (!m_report->hasRepair())
+            return reveal(questionCount());
         choose(m_repair->backtracksFast() ? Demonstration::Kind::FastRepair : Demonstration::Kind::Repair);
     });
     return box;
@@ -230,7 +266,10 @@ QString PositionDialog::text() const
 
 void PositionDialog::showEvent(QShowEvent* event)
 {
-    m_text->setFocus();
+    if (parentWidget() != nullptr && parentWidget()->isFullScreen())
+        m_reveal->setFocus(); // A lecturer's clicker may send the arrow keys, which the text would take.
+    else
+        m_text->setFocus();
     m_text->selectAll(); // What the user types or pastes replaces it.
     SpokenDialog::showEvent(event);
 }
@@ -245,6 +284,9 @@ void PositionDialog::readText()
                                                                         : ColorRole::Text));
     m_note->setPalette(colors);
     showOffers(reading ? reading->offers : std::vector<raft::position::Reading::Offer>());
+    constexpr double heightWithHelp = 500; // With less, as in presenter mode, five logs need the room.
+    m_note->setVisible(!reading || !reading->notes.empty()
+                       || height() >= m_themes.theme().scaled(heightWithHelp));
     if (!reading) {
         m_note->setText(tr("%1.", "a clause as a sentence")
                             .arg(QString(raft::Text(reading.error().message).capitalized())));
@@ -298,74 +340,103 @@ void PositionDialog::ask()
     });
 }
 
+int PositionDialog::questionCount() const
+{
+    const bool hasLeader = m_report && m_report->repairs;
+    return std::to_underlying(hasLeader ? Question::Repair : Question::Fate) + 1;
+}
+
+void PositionDialog::reveal(int count)
+{
+    m_revealed = std::clamp(count, 0, questionCount());
+    showAnswers();
+    m_answers->scrollTo(static_cast<Question>(std::max(m_revealed - 1, 0)));
+}
+
 void PositionDialog::showAnswers()
 {
     m_model.setReport(m_report);
+    m_model.setMarks(isRevealed(Question::Occurrence), isRevealed(Question::Fate));
     const bool hasLeader = m_report && m_report->repairs;
-    if (hasLeader)
+    const bool showsRepair = hasLeader && isRevealed(Question::Repair);
+    if (showsRepair)
         m_repair->setRepairs(*m_report->repairs);
-    m_repair->setVisible(hasLeader);
-    m_occurrence->setHidden(hasLeader);
-    m_election->setHidden(hasLeader);
-    m_playRepair->setVisible(hasLeader && m_report->hasRepair());
-    setKind(m_playRun, m_playRepair->isHidden() ? "primary" : "");
-    m_occurrence->begin(raft::position::questionOfOccurrence(), m_report ? m_report->occurrence.verdict : "");
-    m_election->begin(raft::position::questionOfElection(), m_report ? m_report->winners : "");
-    if (m_report) {
-        m_occurrence->add({m_report->occurrence.reason});
-        m_election->add({m_report->order, FontRole::Small, ColorRole::TextMuted});
-        for (const raft::position::Candidacy& each : m_report->candidacies) {
-            m_election->add({each.sentence,
-                             FontRole::Small,
-                             ColorRole::Text,
-                             5,
-                             {},
-                             QChar(!each.wins       ? u'?'
-                                       : *each.wins ? u'✓'
-                                                    : u'✕')});
-            for (const raft::Text& denial : each.denials)
-                m_election->add({denial, FontRole::Small, ColorRole::TextMuted, 1, {}, QStringLiteral(" ")});
-        }
+    // The table needs the whole width, and the room below the logs.
+    m_answers->setHidden(showsRepair);
+    m_gridButtons->setHidden(showsRepair);
+    m_repair->setVisible(showsRepair);
+    m_playRepair->setVisible(hasLeader && (m_report->hasRepair() || m_revealed == 0));
+    const QPushButton* play = m_playRepair->isHidden() ? m_playRun : m_playRepair;
+    for (QPushButton* button : {m_reveal, m_playRun, m_playRepair})
+        setKind(button, button == (m_revealed < questionCount() ? m_reveal : play) ? "primary" : "");
+    refreshButtons();
+
+    m_answers->begin();
+    m_answers->addQuestion(raft::position::questionOfOccurrence(), true);
+    if (m_report && isRevealed(Question::Occurrence)) {
+        m_answers->add({m_report->occurrence.verdict, FontRole::BodyStrong});
+        m_answers->add({m_report->occurrence.reason});
     }
-    m_occurrence->finish();
-    m_election->finish();
-    showFate();
+    addElection();
+    addFate();
+    if (hasLeader)
+        m_answers->addQuestion(raft::position::questionOfRepair(), isRevealed(Question::Fate));
+    m_answers->finish();
+}
+
+void PositionDialog::addElection()
+{
+    m_answers->addQuestion(raft::position::questionOfElection(), isRevealed(Question::Occurrence));
+    if (!m_report || !isRevealed(Question::Election))
+        return;
+    m_answers->add({m_report->winners, FontRole::BodyStrong});
+    m_answers->add({m_report->order, FontRole::Small, ColorRole::TextMuted});
+    for (const raft::position::Candidacy& each : m_report->candidacies) {
+        const QChar mark = each.wins.transform([](bool wins) { return wins ? u'✓' : u'✕'; }).value_or(u'?');
+        m_answers->add({each.sentence, FontRole::Small, ColorRole::Text, 4, {}, mark});
+        for (const raft::Text& denial : each.denials)
+            m_answers->add({denial, FontRole::Small, ColorRole::TextMuted, 0, {}, QStringLiteral(" ")});
+    }
 }
 
 // Of the current cell's entry, or else of the most telling one.
-void PositionDialog::showFate()
+void PositionDialog::addFate()
 {
-    refreshButtons();
     const auto current = m_model.entryAt(m_grid->currentIndex());
-    const raft::position::EntryFate* told = m_report && current ? m_report->find(*current) : nullptr;
-    if (told == nullptr && m_report)
+    if (!m_report || !isRevealed(Question::Fate)) {
+        return m_answers->addQuestion(current ? QString(raft::position::questionOfFate(*current))
+                                              : tr("Which entries are safe?"),
+                                      isRevealed(Question::Election));
+    }
+    const raft::position::EntryFate* told = current ? m_report->find(*current) : nullptr;
+    if (told == nullptr)
         told = m_report->mostTelling();
     if (told == nullptr || told->argument == m_report->fates) { // No entry is judged.
-        m_fate->begin(tr("What becomes of an entry?"), m_report ? m_report->fates : "");
-        return m_fate->finishBetween(*m_occurrence, *m_election);
+        m_answers->addQuestion(tr("Which entries are safe?"), true);
+        return m_answers->add({m_report->fates, FontRole::BodyStrong});
     }
-    m_fate->begin(raft::position::questionOfFate(told->entry), raft::position::titleOf(told->judgement.fate));
-    m_fate->add({told->argument});
+    m_answers->addQuestion(raft::position::questionOfFate(told->entry), true);
+    m_answers->add({raft::position::titleOf(told->judgement.fate), FontRole::BodyStrong});
+    m_answers->add({told->argument});
     for (const auto& [story, kind] :
          {std::pair(told->keeps, Demonstration::Kind::Keeps), {told->loses, Demonstration::Kind::Loses}}) {
         if (story.isEmpty())
             continue;
-        m_fate->add({story,
-                     FontRole::Small,
-                     ColorRole::Text,
-                     5,
-                     {},
-                     QChar(kind == Demonstration::Kind::Keeps ? u'✓' : u'✕')});
-        m_fate->addLink(tr("Show me"), tr("Show me: %1").arg(QString(story)),
-                        [this, shown = kind, entry = told->entry] { choose(shown, entry); });
+        m_answers->add({story,
+                        FontRole::Small,
+                        ColorRole::Text,
+                        5,
+                        {},
+                        QChar(kind == Demonstration::Kind::Keeps ? u'✓' : u'✕')});
+        m_answers->addLink(tr("Show me"), tr("Show me: %1").arg(QString(story)),
+                           [this, shown = kind, entry = told->entry] { choose(shown, entry); });
     }
     if (told->judgement.fate == raft::position::Fate::Safe)
-        m_fate->add({raft::position::aboutSafeAndCommitted(), FontRole::Small, ColorRole::TextMuted, 5});
-    m_fate->add(
+        m_answers->add({raft::position::aboutSafeAndCommitted(), FontRole::Small, ColorRole::TextMuted, 5});
+    m_answers->add(
         {tr("%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.")
              .arg(QString(m_report->fates)),
          FontRole::Small, ColorRole::TextMuted, 8});
-    m_fate->finishBetween(*m_occurrence, *m_election);
 }
 
 void PositionDialog::refreshButtons()

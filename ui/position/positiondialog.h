@@ -15,8 +15,8 @@ class QPushButton;
 
 namespace ui {
 
-// File › New from logs: the user sets up a position, as text or in a grid, and the answers follow each edit.
-// It is accepted when the user wants to see a run.
+// File › New from logs: the user sets up a position, as text or in a grid, and reveals the answers one by one.
+// Those that are revealed follow each edit. It is accepted when the user wants to see a run.
 class PositionDialog : public SpokenDialog {
     Q_OBJECT
 
@@ -34,16 +34,24 @@ protected:
 
 private:
     class AnswerView;
+    enum class Question : std::uint8_t { Occurrence, Election, Fate, Repair }; // in the order of revealing
 
     QLayout* makeSources(const raft::Result<std::string>& onScreen);
-    QLayout* makeGridButtons();
+    QWidget* makeGridButtons();
     QWidget* makeDialogButtons();
     void readText();
     void writeText(const raft::position::Position& position);
     void showOffers(const std::vector<raft::position::Reading::Offer>& offers);
     void ask();
+    [[nodiscard]] int questionCount() const;
+    [[nodiscard]] bool isRevealed(Question question) const
+    {
+        return std::to_underlying(question) < m_revealed;
+    }
+    void reveal(int count);
     void showAnswers();
-    void showFate();
+    void addElection();
+    void addFate();
     void refreshButtons();
     void choose(raft::position::Demonstration::Kind kind, raft::position::EntryId entry = {});
 
@@ -52,13 +60,15 @@ private:
     QPlainTextEdit* m_text;
     QLabel* m_note;
     PositionGrid* m_grid;
-    AnswerView *m_occurrence, *m_election, *m_fate;
+    AnswerView* m_answers;
     RepairView* m_repair;
     QBoxLayout* m_offers;
-    QPushButton *m_playRun = nullptr, *m_playRepair = nullptr;
+    QWidget* m_gridButtons = nullptr;
+    QPushButton *m_reveal = nullptr, *m_playRun = nullptr, *m_playRepair = nullptr;
     std::vector<std::pair<QPushButton*, std::function<bool()>>> m_buttons; // and when each is enabled
     std::shared_ptr<const raft::position::Report> m_report; // null while the text cannot be read
     raft::position::Demonstration m_wanted;
+    int m_revealed = 0; // how many answers
     bool m_skipsToEnd = false;
     raft::Job m_search;
 };

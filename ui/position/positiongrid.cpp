@@ -119,12 +119,8 @@ PositionGrid::PositionGrid(PositionModel& model, ThemeManager& themes, QWidget* 
     }
     for (int column = 0; column < PositionModel::FirstEntry; ++column)
         horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
-    connect(&model, &PositionModel::dataChanged, this, [this, side] {
-        setColumnHidden(PositionModel::NextIndex, position::maxNextIndex(m_model.position()) == 0);
-        const auto digits =
-            static_cast<int>(QString::number(position::highestTermOf(m_model.position())).size());
-        for (int column = PositionModel::FirstEntry; column < m_model.columnCount(); ++column)
-            setColumnWidth(column, side * std::max(4, digits + 2) / 4);
+    connect(&model, &PositionModel::dataChanged, this, [this] {
+        fitColumns();
         updateGeometry();
     });
     connect(this, &QTableView::clicked, this, [this](const QModelIndex& cell) {
@@ -136,6 +132,51 @@ PositionGrid::PositionGrid(PositionModel& model, ThemeManager& themes, QWidget* 
                 node.log->push_back(node.log->empty() ? 1 : node.log->back());
             });
     });
+}
+
+// If the longest log would not be whole, the columns that no node uses give way, from the right.
+void PositionGrid::fitColumns()
+{
+    const int side = horizontalHeader()->defaultSectionSize();
+    const auto digits = static_cast<int>(QString::number(position::highestTermOf(m_model.position())).size());
+    const int entryWidth = side * std::max(4, digits + 2) / 4;
+    for (int column = PositionModel::FirstEntry; column < m_model.columnCount(); ++column)
+        setColumnWidth(column, entryWidth);
+    int longest = 0;
+    for (int row = 0; row < m_model.rowCount(); ++row)
+        longest = std::max(longest, m_model.endOf(row).column() - PositionModel::FirstEntry);
+    const bool hasNextIndex = position::maxNextIndex(m_model.position()) != 0;
+    const auto isOffered = [hasNextIndex](int column) {
+        return column != PositionModel::NextIndex || hasNextIndex;
+    };
+    int needed = (longest + 1) * entryWidth; // with its "+"
+    for (int column = 0; column < PositionModel::FirstEntry; ++column) {
+        setColumnHidden(column, !isOffered(column));
+        needed += isOffered(column) ? horizontalHeader()->sectionSizeHint(column) : 0;
+    }
+    for (int column = PositionModel::NextIndex; column >= 0 && needed > viewport()->width(); --column) {
+        if (isOffered(column) && !m_model.isUsed(static_cast<PositionModel::Column>(column))) {
+            needed -= horizontalHeader()->sectionSizeHint(column);
+            hideColumn(column);
+        }
+    }
+}
+
+void PositionGrid::resizeEvent(QResizeEvent* event)
+{
+    QTableView::resizeEvent(event);
+    if (event->size().width() != event->oldSize().width())
+        fitColumns();
+}
+
+// The arrow keys move in the grid, although the dialog has shortcuts for them.
+bool PositionGrid::event(QEvent* event)
+{
+    const auto* key = event->type() == QEvent::ShortcutOverride ? dynamic_cast<QKeyEvent*>(event) : nullptr;
+    if (key == nullptr || (key->key() != Qt::Key_Left && key->key() != Qt::Key_Right))
+        return QTableView::event(event);
+    event->accept();
+    return true;
 }
 
 QSize PositionGrid::sizeHint() const

@@ -34,8 +34,11 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    bool event(QEvent* event) override;
 
 private:
+    void fitColumns();
     void type(int term);
     void editNode(const std::function<void(raft::position::Node&)>& change);
 

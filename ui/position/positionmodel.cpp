@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
 namespace ui {
 
@@ -60,6 +61,21 @@ void PositionModel::setReport(std::shared_ptr<const position::Report> report)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
 }
 
+void PositionModel::setMarks(bool marksObjection, bool marksFates)
+{
+    m_marksObjection = marksObjection;
+    m_marksFates = marksFates;
+    setReport(m_report);
+}
+
+bool PositionModel::isUsed(Column column) const
+{
+    return std::ranges::any_of(std::views::iota(0, rowCount()), [&](int row) {
+        const QModelIndex cell = index(row, column);
+        return cell.data(isBox(cell) ? Qt::CheckStateRole : Qt::EditRole).toInt() != 0;
+    });
+}
+
 const position::Report* PositionModel::report() const
 {
     return m_report && m_report->position == m_position ? m_report.get() : nullptr;
@@ -86,7 +102,8 @@ QModelIndex PositionModel::endOf(int row) const
 position::Fate PositionModel::fateAt(const QModelIndex& cell) const
 {
     const auto entry = entryAt(cell);
-    const position::EntryFate* told = entry && report() != nullptr ? report()->find(*entry) : nullptr;
+    const position::EntryFate* told =
+        m_marksFates && entry && report() != nullptr ? report()->find(*entry) : nullptr;
     return told != nullptr ? told->judgement.fate : position::Fate::Undecided;
 }
 
@@ -94,7 +111,7 @@ bool PositionModel::isObjectedTo(const QModelIndex& cell) const
 {
     const position::Cell wanted{static_cast<std::size_t>(cell.row()),
                                 cell.column() < FirstEntry ? 0 : placeInLog(cell) + 1};
-    return report() != nullptr && !isBox(cell) && cell.column() != NextIndex
+    return m_marksObjection && report() != nullptr && !isBox(cell) && cell.column() != NextIndex
         && std::ranges::count(report()->occurrence.cells, wanted) > 0;
 }
 

@@ -20,6 +20,9 @@ public:
     void edit(const std::function<void(raft::position::Position&)>& change); // as the user does
     void setReport(
         std::shared_ptr<const raft::position::Report> report); // It counts only for its own position.
+    // Which of the report's answers the cells may show. At first, they show none.
+    void setMarks(bool marksObjection, bool marksFates);
+    [[nodiscard]] bool isUsed(Column column) const; // Some node has a value there.
 
     [[nodiscard]] std::optional<raft::position::EntryId> entryAt(const QModelIndex& cell) const;
     [[nodiscard]] QModelIndex endOf(int row) const; // the cell after the node's last entry
@@ -49,6 +52,7 @@ private:
 
     raft::position::Position m_position;
     std::shared_ptr<const raft::position::Report> m_report;
+    bool m_marksObjection = false, m_marksFates = false;
 };
 
 } // namespace ui

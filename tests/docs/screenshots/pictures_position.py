@@ -16,7 +16,7 @@ def open_dialog(studio):
 
 def scene_position(studio):
     left, top = open_dialog(studio)
-    studio.key("End")
+    studio.key("End", "Next", "Next")
     studio.take("position-dialog", (left, top, 1000, 640))
     studio.click(left + 740, top + 612)  # Play the run
     studio.focus()
@@ -28,7 +28,8 @@ def scene_repair(studio):
     left, top = open_dialog(studio)
     studio.desktop.do("type", "4 6 6 6 leader nextIndex 4 / 4 5 5 / ?")
     studio.settle()
-    studio.click(left + 670, top + 298)  # Fast backtracking
+    studio.key(*["Next"] * 4)
+    studio.click(left + 920, top + 260)  # Fast backtracking
     studio.take("position-repair", (left, top, 1000, 640))
     studio.click(left + 850, top + 612)  # Play the repair
     studio.focus()

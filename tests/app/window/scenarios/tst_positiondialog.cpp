@@ -22,20 +22,27 @@ using namespace lessonroom;
 
 namespace {
 
-ui::TextView& answerIn(const QWidget& dialog, const char* name)
+ui::TextView& answersIn(const QWidget& dialog)
 {
-    return *dialog.findChild<ui::TextView*>(QLatin1String(name));
+    return *dialog.findChild<ui::TextView*>(QStringLiteral("answers"));
 }
 
-bool says(const QWidget& dialog, const char* name, const QString& words)
+bool says(const QWidget& dialog, const QString& words)
 {
-    return eventually([&] { return answerIn(dialog, name).toPlainText().contains(words); });
+    return eventually([&] { return answersIn(dialog).toPlainText().contains(words); });
 }
 
 QPushButton& buttonIn(const QWidget& dialog, const QString& text)
 {
     const auto all = dialog.findChildren<QPushButton*>();
     return **std::ranges::find(all, text, &QPushButton::text);
+}
+
+void reveal(const QWidget& dialog, int answers)
+{
+    QVERIFY(eventually([&] { return buttonIn(dialog, QStringLiteral("Play the run")).isEnabled(); }));
+    for (int i = 0; i < answers; ++i)
+        buttonIn(dialog, QStringLiteral("Reveal")).click();
 }
 
 QString logsOn(Room& room)
@@ -57,8 +64,10 @@ private Q_SLOTS:
     {
         ui::ThemeManager themes;
         ui::PositionDialog dialog(QStringLiteral("111 / 11222 / 113"), raft::Error{}, themes);
+        dialog.resize(1200, 640);
         dialog.show();
-        QVERIFY(says(dialog, "occurrence", QStringLiteral("No node can have won term 3")));
+        reveal(dialog, 3);
+        QVERIFY(says(dialog, QStringLiteral("No node can have won term 3")));
         QVERIFY(!buttonIn(dialog, QStringLiteral("Play the run")).isEnabled());
         auto* grid = dialog.findChild<ui::PositionGrid*>();
         const auto& model = *qobject_cast<ui::PositionModel*>(grid->model());
@@ -70,7 +79,7 @@ private Q_SLOTS:
         click(0, ui::PositionModel::FirstEntry + 2);
         buttonIn(dialog, QStringLiteral("Remove entry")).click();
         QCOMPARE(dialog.text(), "1 1 / 1 1 2 2 2 / 1 1 3");
-        QVERIFY(says(dialog, "occurrence", QStringLiteral("Yes")));
+        QVERIFY(says(dialog, QStringLiteral("Yes")));
         click(2, ui::PositionModel::FirstEntry + 3);
         QTest::keyClicks(grid, QStringLiteral("+/1 1 2 9"));
         QTest::keyClick(grid, Qt::Key_Backspace);
@@ -84,11 +93,77 @@ private Q_SLOTS:
         QCOMPARE(dialog.text(), "1 1 / 1 1 2 2 2 term 3 down / 1 1 3 4 / 1 1 2");
         QTest::keySequence(grid, QKeySequence::Undo);
         QCOMPARE(dialog.text(), "1 1 / 1 1 2 2 2 down / 1 1 3 4 / 1 1 2");
-        QVERIFY(says(dialog, "election", QStringLiteral("S2 is down")));
+        QVERIFY(says(dialog, QStringLiteral("S2 is down")));
         QGuiApplication::clipboard()->setText(QStringLiteral("S1:\t1\t<b>x</b>\nS2:\t1"));
         QTest::keySequence(grid, QKeySequence::Paste);
         QVERIFY(!buttonIn(dialog, QStringLiteral("Play the run")).isEnabled());
-        QVERIFY(!answerIn(dialog, "election").toPlainText().contains(u"S2"));
+        QVERIFY(!answersIn(dialog).toPlainText().contains(u"S2"));
+    }
+
+    void aClickerRevealsTheAnswersOneByOne_data()
+    {
+        QTest::addColumn<double>("scale");
+        QTest::addColumn<Qt::Key>("next");
+        QTest::addColumn<Qt::Key>("back");
+        QTest::newRow("usual type") << 1.0 << Qt::Key_PageDown << Qt::Key_PageUp;
+        QTest::newRow("presenter mode") << 1.5 << Qt::Key_Right << Qt::Key_Left;
+    }
+
+    void aClickerRevealsTheAnswersOneByOne()
+    {
+        QFETCH(double, scale);
+        QFETCH(Qt::Key, next);
+        QFETCH(Qt::Key, back);
+        ui::ThemeManager themes;
+        themes.setFontScale(scale);
+        ui::PositionDialog dialog(QStringLiteral("1 2 4 / 1 2 / 1 2 / 1 / 1 3"), raft::Error{}, themes);
+        const QSize room = QSize(1280, 720) * 0.94;
+        dialog.resize(room);
+        dialog.show();
+        dialog.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        reveal(dialog, 0);
+        auto* grid = dialog.findChild<ui::PositionGrid*>();
+        const auto& model = *qobject_cast<ui::PositionModel*>(grid->model());
+        const QModelIndex first = model.index(0, ui::PositionModel::FirstEntry);
+        ui::TextView& answers = answersIn(dialog);
+        const auto revealed = [&] {
+            const QString text = answers.toPlainText();
+            return QList{text.contains(u"Yes"), text.contains(u"S1, S2, S3"), text.contains(u"Open"),
+                         model.fateAt(first) != raft::position::Fate::Undecided};
+        };
+        QTest::keyClick(dialog.focusWidget(), Qt::Key_Right); // The text keeps this key.
+        grid->setFocus();
+        QTest::keyClick(grid, Qt::Key_Right);
+        QCOMPARE(revealed(), (QList{false, false, false, false}));
+        grid->setCurrentIndex({});
+        if (next == Qt::Key_Right)
+            buttonIn(dialog, QStringLiteral("Reveal")).setFocus();
+        for (int count = 1; const char16_t* lastWords : {u"leads here", u"S4 cannot win", u"overwrite it"}) {
+            QTest::keyClick(dialog.focusWidget(), next);
+            QCOMPARE(revealed(), (QList{true, count > 1, count > 2, count > 2}));
+            const QTextCursor last = answers.document()->find(QString::fromUtf16(lastWords));
+            QVERIFY(!last.isNull() && answers.viewport()->rect().contains(answers.cursorRect(last)));
+            QCOMPARE(dialog.size(), room);
+            QVERIFY(grid->viewport()->rect().contains(grid->visualRect(model.index(4, first.column() + 2))));
+            ++count;
+        }
+        QTest::keyClick(dialog.focusWidget(), back);
+        QCOMPARE(revealed(), (QList{true, true, false, false}));
+    }
+
+    void nothingTellsThatLogsCannotOccurUntilThatIsRevealed()
+    {
+        ui::ThemeManager themes;
+        ui::PositionDialog dialog(QStringLiteral("111 / 11222 / 113"), raft::Error{}, themes);
+        dialog.show();
+        reveal(dialog, 0);
+        const auto& model = *qobject_cast<ui::PositionModel*>(dialog.findChild<ui::PositionGrid*>()->model());
+        const QModelIndex cell = model.index(0, ui::PositionModel::FirstEntry + 2);
+        QVERIFY(!model.isObjectedTo(cell));
+        buttonIn(dialog, QStringLiteral("Play the run")).click();
+        QVERIFY(dialog.isVisible() && model.isObjectedTo(cell)
+                && says(dialog, QStringLiteral("No node can have won")));
     }
 
     void runAndFutureArePlayedAndLeadBack()
@@ -96,13 +171,14 @@ private Q_SLOTS:
         Room room;
         const QString logs = QStringLiteral("1 2 4 down / 1 2 / 1 2 / 1 / 1 3");
         const Answers answers({[&](QWidget& dialog) {
-                                   QVERIFY(says(dialog, "occurrence", QStringLiteral("Yes")));
+                                   reveal(dialog, 0);
                                    buttonIn(dialog, QStringLiteral("Skip to its end")).click();
                                },
                                [&](QWidget& dialog) {
                                    QCOMPARE(qobject_cast<ui::PositionDialog*>(&dialog)->text(), logs);
-                                   QVERIFY(says(dialog, "fate", QStringLiteral("entry 2 from term 2")));
-                                   answerIn(dialog, "fate").activate(1);
+                                   reveal(dialog, 3);
+                                   QVERIFY(says(dialog, QStringLiteral("entry 2 from term 2")));
+                                   answersIn(dialog).activate(1);
                                }});
         room.window.open({QStringLiteral("raft.html#logs=") + QString(logs).replace(u' ', u'+')});
         QVERIFY(eventually([&] { return room.button(QStringLiteral("Edit the logs")) != nullptr; }));
@@ -129,6 +205,8 @@ private Q_SLOTS:
             grid->setData(grid->index(1, ui::PositionModel::NextIndex), 4);
             QCOMPARE(qobject_cast<ui::PositionDialog*>(&dialog)->text(),
                      "4 6 6 6 leader / 4 5 5 nextIndex 4 / ?");
+            QVERIFY(says(dialog, QStringLiteral("What happens next?")));
+            reveal(dialog, 4);
             QVERIFY(eventually([&] { return dialog.findChild<QTableWidget*>()->rowCount() == 3; }));
             dialog.findChild<QCheckBox*>()->click();
             QVERIFY(eventually([&] { return dialog.findChild<QTableWidget*>()->rowCount() == 2; }));
@@ -268,14 +346,14 @@ private Q_SLOTS:
         const QString logs = logsOn(room);
         const std::uint64_t seed = room.lessons.playing()->cluster.seed;
         const ui::scenarios::Question question = *room.teller.story().captions[2].question;
-        room.button(question.answers[(question.right + 1) % 3].left(4))->click();
+        room.button(question.answers[(qsizetype(*question.right.begin()) + 1) % 3].left(4))->click();
         QVERIFY(eventually([&] { return room.shows(QStringLiteral("Your answer was not right")); }));
         QVERIFY(room.goTo(room.teller.story().captions.size() - 1));
         QVERIFY(!room.shows(QStringLiteral("Takeaway")));
         room.button(QStringLiteral("Back to the question"))->click();
         QVERIFY(eventually([&] { return room.shows(question.text); }));
         QCOMPARE(logsOn(room), logs);
-        room.button(question.answers[question.right].left(4))->click();
+        room.button(question.answers[qsizetype(*question.right.begin())].left(4))->click();
         QVERIFY(room.goTo(room.teller.story().captions.size() - 1));
         room.button(QStringLiteral("Other logs"))->click();
         QVERIFY(eventually([&] {
