@@ -7,6 +7,7 @@
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/retrace.h"
 #include "raftcore/trace/history.h"
+#include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
 #include "ui/session/session.h"
