@@ -2561,6 +2561,26 @@
         <source>Messages</source>
         <translation>Nachrichten</translation>
     </message>
+    <message>
+        <source>Copied the picture.</source>
+        <translation>Das Bild ist kopiert.</translation>
+    </message>
+    <message>
+        <source>The PDF could not be written.</source>
+        <translation>Das PDF konnte nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>Export handout</source>
+        <translation>Handout exportieren</translation>
+    </message>
+    <message>
+        <source>Writing the handout…</source>
+        <translation>Das Handout wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>The handout was not exported</source>
+        <translation>Das Handout wurde nicht exportiert</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -2663,14 +2683,6 @@
     <message>
         <source>Lesson</source>
         <translation>Lektion</translation>
-    </message>
-    <message>
-        <source>Your commands were repeated in the Lab, so details of the run may differ.</source>
-        <translation>Ihre Befehle wurden im Labor wiederholt; der Lauf kann daher im Detail abweichen.</translation>
-    </message>
-    <message>
-        <source>A scenario cannot express these commands, so they are left out:</source>
-        <translation>Diese Befehle sind in einem Szenario nicht möglich und entfallen:</translation>
     </message>
     <message>
         <source>Replaying the run…</source>
@@ -2851,6 +2863,14 @@
     <message>
         <source>Next stop</source>
         <translation>Nächste Station</translation>
+    </message>
+    <message>
+        <source>The Lab could not repeat your run up to %1. The lesson gives your commands at their times, but may have other leaders or entries. Preview it before you save it.</source>
+        <translation>Das Labor konnte Ihren Lauf nicht bis %1 wiederholen. Die Lektion gibt Ihre Befehle zu denselben Zeiten, hat aber vielleicht andere Leader oder Einträge. Sehen Sie sich vor dem Speichern die Vorschau an.</translation>
+    </message>
+    <message>
+        <source>The details list what the lesson leaves out.</source>
+        <translation>Unter den Details steht, was die Lektion auslässt.</translation>
     </message>
 </context>
 <context>
@@ -3169,10 +3189,6 @@
         <translation>Ein Tipp pro Zeile</translation>
     </message>
     <message>
-        <source>Seed</source>
-        <translation>Seed</translation>
-    </message>
-    <message>
         <source>Vary by student ID</source>
         <translation>Nach Matrikelnummer variieren</translation>
     </message>
@@ -3183,6 +3199,42 @@
     <message>
         <source>Allow at least one command.</source>
         <translation>Erlauben Sie mindestens einen Befehl.</translation>
+    </message>
+    <message>
+        <source>Text only</source>
+        <translation>Nur Text</translation>
+    </message>
+    <message>
+        <source>Index %1</source>
+        <translation>Index %1</translation>
+    </message>
+    <message>
+        <source>Index %1, term %2</source>
+        <translation>Index %1, Term %2</translation>
+    </message>
+    <message>
+        <source>Several answers can be picked</source>
+        <translation>Mehrere Antworten wählbar</translation>
+    </message>
+    <message>
+        <source>Use the nodes</source>
+        <translation>Knoten einsetzen</translation>
+    </message>
+    <message>
+        <source>A click on this node or entry picks the answer.</source>
+        <translation>Ein Klick auf diesen Knoten oder Eintrag wählt die Antwort.</translation>
+    </message>
+    <message>
+        <source>Two answers stand for the same node or entry. Change one of them.</source>
+        <translation>Zwei Antworten stehen für denselben Knoten oder Eintrag. Ändern Sie eine davon.</translation>
+    </message>
+    <message>
+        <source>Allow Why and the fates</source>
+        <translation>„Warum“ und Aussichten erlauben</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
     </message>
 </context>
 <context>
@@ -3733,18 +3785,40 @@
 <context>
     <name>app::Presenter</name>
     <message>
-        <source>→  Next
-←  Back
-B  Blank screen
-Esc  Exit</source>
-        <translation>→  Weiter
-←  Zurück
-B  Bild ausblenden
-Esc  Beenden</translation>
-    </message>
-    <message>
         <source>The screen is blank. Press B to continue.</source>
         <translation>Das Bild ist ausgeblendet. Weiter mit B.</translation>
+    </message>
+    <message>
+        <source>Start presenter mode first.</source>
+        <translation>Starten Sie zuerst den Präsentationsmodus.</translation>
+    </message>
+</context>
+<context>
+    <name>app::PresenterLine</name>
+    <message>
+        <source>Paused</source>
+        <translation>Pausiert</translation>
+    </message>
+    <message>
+        <source>Playing</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Playing at %1</source>
+        <comment>a speed</comment>
+        <translation>Läuft mit %1</translation>
+    </message>
+    <message>
+        <source>Off the script</source>
+        <translation>Abseits der Lektion</translation>
+    </message>
+    <message>
+        <source>→ Next  ·  ← Back  ·  B Blank screen  ·  Esc Exit</source>
+        <translation>→ Weiter  ·  ← Zurück  ·  B Schwarzbild  ·  Esc Ende</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
     </message>
 </context>
 <context>
@@ -6166,6 +6240,142 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Shows the messages, charts and the clients&apos; history.</source>
         <translation>Zeigt die Nachrichten, Diagramme und die Historie der Clients.</translation>
     </message>
+    <message>
+        <source>Copy picture</source>
+        <translation>Bild kopieren</translation>
+    </message>
+    <message>
+        <source>Copies the view on the stage, as an image and as SVG.</source>
+        <translation>Kopiert die Ansicht auf der Bühne als Bild und als SVG.</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>Handout exportieren…</translation>
+    </message>
+    <message>
+        <source>Saves the lesson, the bookmarks, or the faults and their costs as one PDF.</source>
+        <translation>Speichert die Lektion, die Lesezeichen oder die Störungen mit ihren Kosten als PDF.</translation>
+    </message>
+    <message>
+        <source>Open a lesson, add a bookmark, or inject a fault first.</source>
+        <translation>Öffnen Sie zuerst eine Lektion, setzen Sie ein Lesezeichen oder lösen Sie eine Störung aus.</translation>
+    </message>
+    <message>
+        <source>You name the nodes</source>
+        <translation>Sie benennen die Knoten</translation>
+    </message>
+    <message>
+        <source>Name nodes…</source>
+        <translation>Knoten benennen…</translation>
+    </message>
+    <message>
+        <source>Shows names such as Alice or Frankfurt in place of the nodes&apos; ids.</source>
+        <translation>Zeigt Namen wie Alice oder Frankfurt anstelle der Knoten-IDs.</translation>
+    </message>
+    <message>
+        <source>Pen</source>
+        <translation>Stift</translation>
+    </message>
+    <message>
+        <source>Draws over any view. The ink goes when the picture moves on.</source>
+        <translation>Zeichnet über jede Ansicht. Die Striche verschwinden, sobald das Bild weitergeht.</translation>
+    </message>
+    <message>
+        <source>Spotlight</source>
+        <translation>Scheinwerfer</translation>
+    </message>
+    <message>
+        <source>Dims everything but a circle around the pointer.</source>
+        <translation>Dunkelt alles bis auf einen Kreis um den Zeiger ab.</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Fault or change</source>
+        <translation>Störung oder Änderung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>%Ln weitere Aktion</numerusform>
+            <numerusform>%Ln weitere Aktionen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The messages from %1 to %2 are left out.</source>
+        <translation>Die Nachrichten von %1 bis %2 sind ausgelassen.</translation>
+    </message>
+    <message>
+        <source>Lab, seed %1</source>
+        <translation>Labor, Seed %1</translation>
+    </message>
+    <message>
+        <source>Live cluster</source>
+        <translation>Live-Cluster</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s cluster</source>
+        <translation>Cluster eines anderen Programms</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln Knoten</numerusform>
+            <numerusform>%Ln Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rule set: %1</source>
+        <translation>Regelsatz: %1</translation>
+    </message>
+    <message>
+        <source>The run lasted %1 and had %2.</source>
+        <comment>a duration; 1 outage of 300 ms</comment>
+        <translation>Der Lauf dauerte %1: %2.</translation>
+    </message>
+    <message>
+        <source>The longest outage, from %1</source>
+        <translation>Der längste Ausfall, ab %1</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>Zurück zur Lektion</translation>
+    </message>
+    <message>
+        <source>Leaves your experiment, and returns to the caption where it began.</source>
+        <translation>Verlässt Ihr Experiment und kehrt zu der Stelle der Lektion zurück, an der es begann.</translation>
+    </message>
+    <message>
+        <source>%1 %2.</source>
+        <comment>a node, and what it does</comment>
+        <translation>%1 %2.</translation>
+    </message>
+    <message>
+        <source>The outage has lasted %1.</source>
+        <translation>Der Ausfall hat %1 gedauert.</translation>
+    </message>
+    <message>
+        <source>%1 are down.</source>
+        <translation>%1 sind ausgefallen.</translation>
+    </message>
+    <message>
+        <source>The leader of term %1 overwrites the log of %2 from index %3 on.</source>
+        <translation>Der Leader von Term %1 überschreibt das Log von %2 ab Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 commits its log up to index %2.</source>
+        <translation>%1 committet sein Log bis Index %2.</translation>
+    </message>
+    <message>
+        <source>The cluster can commit again. The outage has lasted %1.</source>
+        <translation>Der Cluster kann wieder committen. Der Ausfall hat %1 gedauert.</translation>
+    </message>
+    <message>
+        <source>The cluster still cannot commit. The outage has lasted %1.</source>
+        <translation>Der Cluster kann noch immer nicht committen. Der Ausfall dauert schon %1.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7428,6 +7638,35 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>C shows the cluster, G the logs, V the votes, and M the messages.</source>
         <translation>C zeigt den Cluster, G die Logs, V die Stimmen und M die Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Click all that apply.</source>
+        <translation>Alle zutreffenden anklicken.</translation>
+    </message>
+    <message>
+        <source>Click all that apply, here or in the picture and the logs.</source>
+        <translation>Alle zutreffenden anklicken, hier oder im Bild und in den Logs.</translation>
+    </message>
+    <message>
+        <source>Click one, here or in the picture and the logs.</source>
+        <translation>Eine Antwort anklicken, hier oder im Bild und in den Logs.</translation>
+    </message>
+    <message>
+        <source>Answer in the picture</source>
+        <translation>Im Bild antworten</translation>
+    </message>
+    <message>
+        <source>Back to the moves</source>
+        <translation>Zurück zu den Zügen</translation>
+    </message>
+    <message>
+        <source>Why is off for now, because it could give away the answers or the moves of this exercise.</source>
+        <translation>„Warum“ ist vorerst aus, weil es die Antworten oder die Züge dieser Übung verraten könnte.</translation>
     </message>
 </context>
 <context>
@@ -12790,6 +13029,26 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>%1 hands over</source>
         <translation>%1 übergibt die Führung</translation>
     </message>
+    <message>
+        <source>“%1” is not the id of a node</source>
+        <translation>„%1“ ist nicht die ID eines Knotens</translation>
+    </message>
+    <message>
+        <source>should list at least one answer, and none twice</source>
+        <translation>muss mindestens eine Antwort nennen, und keine doppelt</translation>
+    </message>
+    <message>
+        <source>should be a node, or a name that “as” has given to one</source>
+        <translation>muss ein Knoten sein oder ein Name, den „as“ einem Knoten gegeben hat</translation>
+    </message>
+    <message>
+        <source>needs an “index” of 1 or more, and an answer without “node”</source>
+        <translation>braucht einen „index“ ab 1 und eine Antwort ohne „node“</translation>
+    </message>
+    <message>
+        <source>another answer already stands for this node or entry</source>
+        <translation>eine andere Antwort steht schon für diesen Knoten oder Eintrag</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -16522,6 +16781,10 @@ hat Index %1 und Term %2</translation>
         <source>%1 cannot see whether it arrives.</source>
         <translation>%1 sieht nicht, ob sie ankommt.</translation>
     </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -17497,6 +17760,10 @@ hat Index %1 und Term %2</translation>
         <source>%1 has not started yet.</source>
         <translation>%1 ist noch nicht gestartet.</translation>
     </message>
+    <message>
+        <source>It forgets its vote, because the rule “%1” is off. After a restart, it can vote again in the same term.</source>
+        <translation>Er vergisst seine Stimme, weil die Regel „%1“ aus ist. Nach einem Neustart kann er im selben Term noch einmal abstimmen.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>
@@ -18335,6 +18602,17 @@ hat Index %1 und Term %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::NamesDialog</name>
+    <message>
+        <source>The picture and the sentences show the names. Commands and recordings keep the ids.</source>
+        <translation>Das Bild und die Sätze zeigen die Namen. Befehle und Aufzeichnungen behalten die IDs.</translation>
+    </message>
+    <message>
+        <source>Name nodes</source>
+        <translation>Knoten benennen</translation>
+    </message>
+</context>
+<context>
     <name>ui::Narrator</name>
     <message>
         <source>vote granted</source>
@@ -18730,26 +19008,6 @@ hat Index %1 und Term %2</translation>
         <translation>%1, bei %2</translation>
     </message>
     <message>
-        <source>drop packet %1</source>
-        <comment>you …</comment>
-        <translation>verwerfen Paket %1</translation>
-    </message>
-    <message>
-        <source>duplicate packet %1</source>
-        <comment>you …</comment>
-        <translation>duplizieren Paket %1</translation>
-    </message>
-    <message>
-        <source>hold packet %1</source>
-        <comment>you …</comment>
-        <translation>halten Paket %1 zurück</translation>
-    </message>
-    <message>
-        <source>release packet %1</source>
-        <comment>you …</comment>
-        <translation>geben Paket %1 frei</translation>
-    </message>
-    <message>
         <source>append %1</source>
         <comment>you …</comment>
         <translation>hängen %1 an</translation>
@@ -18822,16 +19080,6 @@ hat Index %1 und Term %2</translation>
         <translation>die Verbindung war getrennt</translation>
     </message>
     <message>
-        <source>deliver packet %1 immediately</source>
-        <comment>you …</comment>
-        <translation>stellen Paket %1 sofort zu</translation>
-    </message>
-    <message>
-        <source>let other packets overtake packet %1</source>
-        <comment>you …</comment>
-        <translation>lassen andere Pakete das Paket %1 überholen</translation>
-    </message>
-    <message>
         <source>append %1 entries per second</source>
         <comment>you …</comment>
         <translation>hängen %1 Einträge pro Sekunde an</translation>
@@ -18898,11 +19146,6 @@ hat Index %1 und Term %2</translation>
         <source>release the packets from %1 to %2</source>
         <comment>you …</comment>
         <translation>geben die Pakete von %1 an %2 frei</translation>
-    </message>
-    <message>
-        <source>send packet %1 again</source>
-        <comment>you …</comment>
-        <translation>senden Paket %1 erneut</translation>
     </message>
     <message>
         <source>read entries %1 to %2</source>
@@ -20670,6 +20913,51 @@ hat Index %1 und Term %2</translation>
         <source>%1 · the request is not among those entries</source>
         <translation>%1 · die Anfrage ist nicht unter diesen Einträgen</translation>
     </message>
+    <message>
+        <source>the packet “%1” from %2 to %3</source>
+        <comment>you drop …</comment>
+        <translation>das Paket „%1“ von %2 an %3</translation>
+    </message>
+    <message>
+        <source>packet %1</source>
+        <comment>you drop …</comment>
+        <translation>Paket %1</translation>
+    </message>
+    <message>
+        <source>drop %1</source>
+        <comment>you …, a packet</comment>
+        <translation>verwerfen %1</translation>
+    </message>
+    <message>
+        <source>deliver %1 immediately</source>
+        <comment>you …, a packet</comment>
+        <translation>stellen %1 sofort zu</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <comment>you …, a packet</comment>
+        <translation>duplizieren %1</translation>
+    </message>
+    <message>
+        <source>hold %1</source>
+        <comment>you …, a packet</comment>
+        <translation>halten %1 zurück</translation>
+    </message>
+    <message>
+        <source>release %1</source>
+        <comment>you …, a packet</comment>
+        <translation>geben %1 frei</translation>
+    </message>
+    <message>
+        <source>let other packets overtake %1</source>
+        <comment>you …, a packet</comment>
+        <translation>lassen andere Pakete %1 überholen</translation>
+    </message>
+    <message>
+        <source>send %1 again</source>
+        <comment>you …, a packet</comment>
+        <translation>senden %1 erneut</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -21459,10 +21747,6 @@ hat Index %1 und Term %2</translation>
         <translation>Geben Sie die Terms jedes Logs ein, mit „/“ zwischen den Logs, „-“ für ein leeres Log und „?“ für ein unbekanntes. Oder klicken Sie auf eine Zelle und tippen Sie dort.</translation>
     </message>
     <message>
-        <source>What becomes of an entry?</source>
-        <translation>Was wird aus einem Eintrag?</translation>
-    </message>
-    <message>
         <source>Show me</source>
         <translation>Zeigen</translation>
     </message>
@@ -21477,6 +21761,32 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Play the repair</source>
         <translation>Reparatur abspielen</translation>
+    </message>
+    <message>
+        <source>Questions and answers</source>
+        <translation>Fragen und Antworten</translation>
+    </message>
+    <message>
+        <source>Reveal</source>
+        <comment>an answer</comment>
+        <translation>Aufdecken</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <comment>an answer</comment>
+        <translation>Verbergen</translation>
+    </message>
+    <message>
+        <source>Reveals the next answer (PageDown).</source>
+        <translation>Deckt die nächste Antwort auf (Bild ab).</translation>
+    </message>
+    <message>
+        <source>Hides the last answer (PageUp).</source>
+        <translation>Verbirgt die letzte Antwort (Bild auf).</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>Welche Einträge sind sicher?</translation>
     </message>
 </context>
 <context>
@@ -23845,6 +24155,10 @@ ab %2</translation>
         <source>Answer the question first, so that Why does not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage, damit „Warum“ die Lösung nicht verrät.</translation>
     </message>
+    <message>
+        <source>Why is off for now, because it could give away the answers or the moves of this exercise.</source>
+        <translation>„Warum“ ist vorerst aus, weil es die Antworten oder die Züge dieser Übung verraten könnte.</translation>
+    </message>
 </context>
 <context>
     <name>ui::alight</name>
@@ -24555,6 +24869,10 @@ ab %2</translation>
         <source>There is not enough memory for this picture. Choose a smaller size.</source>
         <translation>Der Speicher reicht für dieses Bild nicht aus. Wählen Sie eine kleinere Größe.</translation>
     </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>Seite %1 von %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::exports::FfmpegSink</name>
@@ -24677,6 +24995,61 @@ ab %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::exports::HandoutDialog</name>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>With the answers</source>
+        <translation>Mit den Lösungen</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>Lesezeichen</translation>
+    </message>
+    <message>
+        <source>Faults and costs</source>
+        <translation>Störungen und Kosten</translation>
+    </message>
+    <message>
+        <source>Each caption gets a figure. A page ends after each question, so that the next caption does not give the answer away.</source>
+        <translation>Jede Erläuterung erhält eine Abbildung. Nach jeder Frage endet die Seite, damit die nächste Erläuterung die Antwort nicht verrät.</translation>
+    </message>
+    <message>
+        <source>Each caption gets a figure.</source>
+        <translation>Jede Erläuterung erhält eine Abbildung.</translation>
+    </message>
+    <message>
+        <source>Each bookmark gets a figure of the view on the stage.</source>
+        <translation>Jedes Lesezeichen erhält eine Abbildung der Ansicht, die auf der Bühne steht.</translation>
+    </message>
+    <message>
+        <source>One page for a ticket: what each fault cost, and the longest outage with its messages.</source>
+        <translation>Eine Seite für ein Ticket: was jede Störung gekostet hat, dazu der längste Ausfall mit seinen Nachrichten.</translation>
+    </message>
+    <message>
+        <source>A handout can have at most %1 figures, and this one would have %2.</source>
+        <translation>Ein Handout kann höchstens %1 Abbildungen haben, dieses hätte %2.</translation>
+    </message>
+    <message>
+        <source>Export handout</source>
+        <translation>Handout exportieren</translation>
+    </message>
+    <message>
+        <source>This lesson</source>
+        <translation>Diese Lektion</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+</context>
+<context>
     <name>ui::exports::PictureDialog</name>
     <message>
         <source>Format</source>
@@ -24755,10 +25128,6 @@ ab %2</translation>
         <translation>PNG: Rastergrafik</translation>
     </message>
     <message>
-        <source>Light, for printing</source>
-        <translation>Hell, zum Drucken</translation>
-    </message>
-    <message>
         <source>Same as the window</source>
         <translation>Wie im Fenster</translation>
     </message>
@@ -24793,6 +25162,10 @@ ab %2</translation>
     <message>
         <source>%1; the text is searchable</source>
         <translation>%1; der Text ist durchsuchbar</translation>
+    </message>
+    <message>
+        <source>White, for slides and print</source>
+        <translation>Weiß, für Folien und Druck</translation>
     </message>
 </context>
 <context>
@@ -26638,10 +27011,6 @@ ab %2</translation>
         <translation>Ein Knoten persistiert Term und Stimme, bevor er antwortet.</translation>
     </message>
     <message>
-        <source>A node that restarts can forget its vote and vote twice in the same term.</source>
-        <translation>Ein Knoten kann beim Neustart seine Stimme vergessen und im selben Term zweimal abstimmen.</translation>
-    </message>
-    <message>
         <source>Election restriction</source>
         <translation>Wahlbeschränkung</translation>
     </message>
@@ -27232,6 +27601,26 @@ ab %2</translation>
         <source>A leader commits any entry that has enough copies, even one from an earlier term.</source>
         <translation>Ein Leader committet jeden Eintrag mit genug Kopien, auch einen aus einem früheren Term.</translation>
     </message>
+    <message>
+        <source>A node keeps its vote only in memory, and forgets it when it restarts.</source>
+        <translation>Ein Knoten hält seine Stimme nur im Arbeitsspeicher und vergisst sie beim Neustart.</translation>
+    </message>
+    <message>
+        <source>A node writes its vote to disk, and reads it back when it restarts.</source>
+        <translation>Ein Knoten schreibt seine Stimme auf die Festplatte und liest sie beim Neustart wieder ein.</translation>
+    </message>
+    <message>
+        <source>A node that restarts has forgotten its vote, and can vote again in the same term.</source>
+        <translation>Nach einem Neustart hat ein Knoten seine Stimme vergessen und kann im selben Term noch einmal abstimmen.</translation>
+    </message>
+    <message>
+        <source>Vote after fsync</source>
+        <translation>Abstimmen nach fsync</translation>
+    </message>
+    <message>
+        <source>The reply leaves before the write ends. A node that crashes in between can vote twice in the same term.</source>
+        <translation>Die Antwort geht hinaus, bevor das Schreiben beendet ist. Stürzt der Knoten dazwischen ab, kann er im selben Term zweimal abstimmen.</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -27334,6 +27723,21 @@ ab %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::scenarios::Answering</name>
+    <message>
+        <source>Click all that apply, here or in the picture and the logs.</source>
+        <translation>Alle zutreffenden anklicken, hier oder im Bild und in den Logs.</translation>
+    </message>
+    <message>
+        <source>Click one, here or in the picture and the logs.</source>
+        <translation>Eine Antwort anklicken, hier oder im Bild und in den Logs.</translation>
+    </message>
+    <message>
+        <source>Click all that apply.</source>
+        <translation>Alle zutreffenden anklicken.</translation>
+    </message>
+</context>
+<context>
     <name>ui::scenarios::ExercisePanel</name>
     <message>
         <source>Hint</source>
@@ -27364,6 +27768,11 @@ ab %2</translation>
     <message>
         <source>Hint %1 of %2: %3</source>
         <translation>Tipp %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>Prüfen</translation>
     </message>
 </context>
 <context>
@@ -27472,11 +27881,6 @@ ab %2</translation>
         <translation>Richtig. %1</translation>
     </message>
     <message>
-        <source>Not quite. The answer is “%1”. %2</source>
-        <comment>the right answer, its explanation</comment>
-        <translation>Nicht ganz. Richtig ist „%1“. %2</translation>
-    </message>
-    <message>
         <source>Not quite. %1 Try again.</source>
         <comment>why the answer is wrong</comment>
         <translation>Nicht ganz. %1 Versuchen Sie es noch einmal.</translation>
@@ -27542,6 +27946,25 @@ ab %2</translation>
     <message>
         <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
         <translation>Zeigt die Werkzeugleiste und die Wiedergabeleiste, damit Sie eigene Ideen ausprobieren können.</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>The right answers are: %1. %2</source>
+        <comment>a list, its explanation</comment>
+        <translation>Richtig sind: %1. %2</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Not quite. %1</source>
+        <comment>the explanation</comment>
+        <translation>Nicht ganz. %1</translation>
     </message>
 </context>
 <context>
@@ -27923,6 +28346,22 @@ ab %2</translation>
     <message>
         <source>the session no longer keeps the reply to request %1</source>
         <translation>die Sitzung bewahrt die Antwort auf Anfrage %1 nicht mehr auf</translation>
+    </message>
+    <message>
+        <source>A name has 1 to %1 characters.</source>
+        <translation>Ein Name hat 1 bis %1 Zeichen.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a name. Begin with a letter or digit, and use only those, spaces, periods, hyphens and apostrophes.</source>
+        <translation>„%1“ ist kein Name. Beginnen Sie mit einem Buchstaben oder einer Ziffer. Sonst sind nur Leerzeichen, Punkte, Bindestriche und Apostrophe erlaubt.</translation>
+    </message>
+    <message>
+        <source>“%1” could be taken for a node&apos;s id.</source>
+        <translation>„%1“ ließe sich mit der ID eines Knotens verwechseln.</translation>
+    </message>
+    <message>
+        <source>Two nodes have the name “%1”.</source>
+        <translation>Zwei Knoten heißen „%1“.</translation>
     </message>
 </context>
 <context>
@@ -31931,6 +32370,10 @@ ab %2</translation>
     <message>
         <source>Why has %1 not won term %2?</source>
         <translation>Warum hat %1 Term %2 noch nicht gewonnen?</translation>
+    </message>
+    <message>
+        <source>%1 will restart with term %2 and its log up to index %3, but without a vote, because the rule “%4” is off.</source>
+        <translation>%1 wird mit Term %2 und seinem Log bis Index %3 neu starten, aber ohne Stimme, weil die Regel „%4“ aus ist.</translation>
     </message>
 </context>
 </TS>

@@ -74,6 +74,23 @@
     </message>
 </context>
 <context>
+    <name>app::actions</name>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>%Ln more action</numerusform>
+            <numerusform>%Ln more actions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>cli::lab</name>
     <message numerus="yes">
         <source>%n scheduled commands were rejected; the last reason: %1</source>

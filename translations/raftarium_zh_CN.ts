@@ -2557,6 +2557,26 @@
         <source>Messages</source>
         <translation>消息</translation>
     </message>
+    <message>
+        <source>Copied the picture.</source>
+        <translation>已复制图片。</translation>
+    </message>
+    <message>
+        <source>The PDF could not be written.</source>
+        <translation>无法写入 PDF。</translation>
+    </message>
+    <message>
+        <source>Export handout</source>
+        <translation>导出讲义</translation>
+    </message>
+    <message>
+        <source>Writing the handout…</source>
+        <translation>正在生成讲义…</translation>
+    </message>
+    <message>
+        <source>The handout was not exported</source>
+        <translation>讲义未导出</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -2659,14 +2679,6 @@
     <message>
         <source>Lesson</source>
         <translation>课程</translation>
-    </message>
-    <message>
-        <source>Your commands were repeated in the Lab, so details of the run may differ.</source>
-        <translation>你的命令已在实验室中重新执行，运行细节可能有所不同。</translation>
-    </message>
-    <message>
-        <source>A scenario cannot express these commands, so they are left out:</source>
-        <translation>场景无法表达以下命令，因此将其省略：</translation>
     </message>
     <message>
         <source>Replaying the run…</source>
@@ -2846,6 +2858,14 @@
     <message>
         <source>Next stop</source>
         <translation>下一站</translation>
+    </message>
+    <message>
+        <source>The Lab could not repeat your run up to %1. The lesson gives your commands at their times, but may have other leaders or entries. Preview it before you save it.</source>
+        <translation>实验室未能把你的运行重现到 %1。课程会在原来的时刻发出你的命令，但领导者或条目可能不同。保存之前请先预览。</translation>
+    </message>
+    <message>
+        <source>The details list what the lesson leaves out.</source>
+        <translation>详细信息中列出了课程略去的内容。</translation>
     </message>
 </context>
 <context>
@@ -3164,10 +3184,6 @@
         <translation>每行一条提示</translation>
     </message>
     <message>
-        <source>Seed</source>
-        <translation>种子</translation>
-    </message>
-    <message>
         <source>Vary by student ID</source>
         <translation>因学号而异</translation>
     </message>
@@ -3178,6 +3194,42 @@
     <message>
         <source>Allow at least one command.</source>
         <translation>请至少允许一个命令。</translation>
+    </message>
+    <message>
+        <source>Text only</source>
+        <translation>仅文字</translation>
+    </message>
+    <message>
+        <source>Index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>Index %1, term %2</source>
+        <translation>索引 %1，任期 %2</translation>
+    </message>
+    <message>
+        <source>Several answers can be picked</source>
+        <translation>可以选择多个答案</translation>
+    </message>
+    <message>
+        <source>Use the nodes</source>
+        <translation>使用各节点</translation>
+    </message>
+    <message>
+        <source>A click on this node or entry picks the answer.</source>
+        <translation>点击该节点或条目即选择此答案。</translation>
+    </message>
+    <message>
+        <source>Two answers stand for the same node or entry. Change one of them.</source>
+        <translation>两个答案代表同一节点或条目。请修改其中一个。</translation>
+    </message>
+    <message>
+        <source>Allow Why and the fates</source>
+        <translation>允许使用“为什么”和条目的命运</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
     </message>
 </context>
 <context>
@@ -3726,18 +3778,40 @@
 <context>
     <name>app::Presenter</name>
     <message>
-        <source>→  Next
-←  Back
-B  Blank screen
-Esc  Exit</source>
-        <translation>→  前进
-←  后退
-B  黑屏
-Esc  退出</translation>
-    </message>
-    <message>
         <source>The screen is blank. Press B to continue.</source>
         <translation>已黑屏。按 B 继续。</translation>
+    </message>
+    <message>
+        <source>Start presenter mode first.</source>
+        <translation>请先进入演示模式。</translation>
+    </message>
+</context>
+<context>
+    <name>app::PresenterLine</name>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Playing</source>
+        <translation>播放中</translation>
+    </message>
+    <message>
+        <source>Playing at %1</source>
+        <comment>a speed</comment>
+        <translation>正以 %1 播放</translation>
+    </message>
+    <message>
+        <source>Off the script</source>
+        <translation>已偏离课程</translation>
+    </message>
+    <message>
+        <source>→ Next  ·  ← Back  ·  B Blank screen  ·  Esc Exit</source>
+        <translation>→ 下一步  ·  ← 上一步  ·  B 黑屏  ·  Esc 退出</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
 </context>
 <context>
@@ -6158,6 +6232,140 @@ The file may have been moved or changed since the import.</source>
         <source>Shows the messages, charts and the clients&apos; history.</source>
         <translation>显示消息、图表和客户端历史。</translation>
     </message>
+    <message>
+        <source>Copy picture</source>
+        <translation>复制图片</translation>
+    </message>
+    <message>
+        <source>Copies the view on the stage, as an image and as SVG.</source>
+        <translation>将主视图复制为图像和 SVG。</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出讲义…</translation>
+    </message>
+    <message>
+        <source>Saves the lesson, the bookmarks, or the faults and their costs as one PDF.</source>
+        <translation>将课程、书签或故障及其代价保存为一个 PDF。</translation>
+    </message>
+    <message>
+        <source>Open a lesson, add a bookmark, or inject a fault first.</source>
+        <translation>请先打开课程、添加书签或注入故障。</translation>
+    </message>
+    <message>
+        <source>You name the nodes</source>
+        <translation>你为节点命名</translation>
+    </message>
+    <message>
+        <source>Name nodes…</source>
+        <translation>为节点命名…</translation>
+    </message>
+    <message>
+        <source>Shows names such as Alice or Frankfurt in place of the nodes&apos; ids.</source>
+        <translation>用 Alice 或法兰克福这样的名称代替节点的 ID。</translation>
+    </message>
+    <message>
+        <source>Pen</source>
+        <translation>画笔</translation>
+    </message>
+    <message>
+        <source>Draws over any view. The ink goes when the picture moves on.</source>
+        <translation>在任意视图上绘画。画面变化后，笔迹随即消失。</translation>
+    </message>
+    <message>
+        <source>Spotlight</source>
+        <translation>聚光灯</translation>
+    </message>
+    <message>
+        <source>Dims everything but a circle around the pointer.</source>
+        <translation>除指针周围的圆形区域外，其余部分全部变暗。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Fault or change</source>
+        <translation>故障或变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more actions</source>
+        <translation>
+            <numerusform>另外 %Ln 个操作</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The messages from %1 to %2 are left out.</source>
+        <translation>省略了 %1 至 %2 的消息。</translation>
+    </message>
+    <message>
+        <source>Lab, seed %1</source>
+        <translation>实验室，种子 %1</translation>
+    </message>
+    <message>
+        <source>Live cluster</source>
+        <translation>实时集群</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s cluster</source>
+        <translation>其他程序的集群</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rule set: %1</source>
+        <translation>规则集：%1</translation>
+    </message>
+    <message>
+        <source>The run lasted %1 and had %2.</source>
+        <comment>a duration; 1 outage of 300 ms</comment>
+        <translation>本次运行持续 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The longest outage, from %1</source>
+        <translation>最长的中断，始于 %1</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>Leaves your experiment, and returns to the caption where it began.</source>
+        <translation>离开你的实验，回到实验开始时的那条解说。</translation>
+    </message>
+    <message>
+        <source>%1 %2.</source>
+        <comment>a node, and what it does</comment>
+        <translation>%1 %2。</translation>
+    </message>
+    <message>
+        <source>The outage has lasted %1.</source>
+        <translation>中断持续了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 are down.</source>
+        <translation>%1 已宕机。</translation>
+    </message>
+    <message>
+        <source>The leader of term %1 overwrites the log of %2 from index %3 on.</source>
+        <translation>任期 %1 的领导者从索引 %3 起覆盖了 %2 的日志。</translation>
+    </message>
+    <message>
+        <source>%1 commits its log up to index %2.</source>
+        <translation>%1 把日志提交到索引 %2。</translation>
+    </message>
+    <message>
+        <source>The cluster can commit again. The outage has lasted %1.</source>
+        <translation>集群又能提交了。中断持续了 %1。</translation>
+    </message>
+    <message>
+        <source>The cluster still cannot commit. The outage has lasted %1.</source>
+        <translation>集群仍然无法提交。中断已持续 %1。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7420,6 +7628,35 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>C shows the cluster, G the logs, V the votes, and M the messages.</source>
         <translation>按 C 显示集群，G 显示日志，V 显示投票，M 显示消息。</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Click all that apply.</source>
+        <translation>点击所有符合的选项。</translation>
+    </message>
+    <message>
+        <source>Click all that apply, here or in the picture and the logs.</source>
+        <translation>点击所有符合的选项，也可在图中或日志中点击。</translation>
+    </message>
+    <message>
+        <source>Click one, here or in the picture and the logs.</source>
+        <translation>点击一个选项，也可在图中或日志中点击。</translation>
+    </message>
+    <message>
+        <source>Answer in the picture</source>
+        <translation>在图中作答</translation>
+    </message>
+    <message>
+        <source>Back to the moves</source>
+        <translation>返回操作</translation>
+    </message>
+    <message>
+        <source>Why is off for now, because it could give away the answers or the moves of this exercise.</source>
+        <translation>“为什么”暂时关闭，因为它可能泄露本练习的答案或操作。</translation>
     </message>
 </context>
 <context>
@@ -12763,6 +13000,26 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>%1 hands over</source>
         <translation>%1 移交领导权</translation>
     </message>
+    <message>
+        <source>“%1” is not the id of a node</source>
+        <translation>“%1”不是节点的 ID</translation>
+    </message>
+    <message>
+        <source>should list at least one answer, and none twice</source>
+        <translation>应至少列出一个答案，且不能重复</translation>
+    </message>
+    <message>
+        <source>should be a node, or a name that “as” has given to one</source>
+        <translation>应为节点，或由“as”赋予节点的名称</translation>
+    </message>
+    <message>
+        <source>needs an “index” of 1 or more, and an answer without “node”</source>
+        <translation>需要不小于 1 的“index”，且答案中不能有“node”</translation>
+    </message>
+    <message>
+        <source>another answer already stands for this node or entry</source>
+        <translation>已有另一个答案代表该节点或条目</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -16486,6 +16743,10 @@ index %1 and term %2</source>
         <source>%1 cannot see whether it arrives.</source>
         <translation>%1 看不到它是否到达。</translation>
     </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -17459,6 +17720,10 @@ index %1 and term %2</source>
         <source>%1 has not started yet.</source>
         <translation>%1 尚未启动。</translation>
     </message>
+    <message>
+        <source>It forgets its vote, because the rule “%1” is off. After a restart, it can vote again in the same term.</source>
+        <translation>规则“%1”已关闭，所以它会忘记自己的投票。重启后，它可以在同一任期再投一次。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistogramView</name>
@@ -18293,6 +18558,17 @@ index %1 and term %2</source>
     </message>
 </context>
 <context>
+    <name>ui::NamesDialog</name>
+    <message>
+        <source>The picture and the sentences show the names. Commands and recordings keep the ids.</source>
+        <translation>画面和句子显示名称。命令和录制文件仍使用 ID。</translation>
+    </message>
+    <message>
+        <source>Name nodes</source>
+        <translation>为节点命名</translation>
+    </message>
+</context>
+<context>
     <name>ui::Narrator</name>
     <message>
         <source>vote granted</source>
@@ -18686,26 +18962,6 @@ index %1 and term %2</source>
         <translation>在 %2 %1</translation>
     </message>
     <message>
-        <source>drop packet %1</source>
-        <comment>you …</comment>
-        <translation>丢弃数据包 %1</translation>
-    </message>
-    <message>
-        <source>duplicate packet %1</source>
-        <comment>you …</comment>
-        <translation>重复数据包 %1</translation>
-    </message>
-    <message>
-        <source>hold packet %1</source>
-        <comment>you …</comment>
-        <translation>暂扣数据包 %1</translation>
-    </message>
-    <message>
-        <source>release packet %1</source>
-        <comment>you …</comment>
-        <translation>放行数据包 %1</translation>
-    </message>
-    <message>
         <source>append %1</source>
         <comment>you …</comment>
         <translation>追加 %1</translation>
@@ -18777,16 +19033,6 @@ index %1 and term %2</source>
         <translation>链路当时已切断</translation>
     </message>
     <message>
-        <source>deliver packet %1 immediately</source>
-        <comment>you …</comment>
-        <translation>立即投递数据包 %1</translation>
-    </message>
-    <message>
-        <source>let other packets overtake packet %1</source>
-        <comment>you …</comment>
-        <translation>让其他数据包超越数据包 %1</translation>
-    </message>
-    <message>
         <source>append %1 entries per second</source>
         <comment>you …</comment>
         <translation>每秒追加 %1 个条目</translation>
@@ -18853,11 +19099,6 @@ index %1 and term %2</source>
         <source>release the packets from %1 to %2</source>
         <comment>you …</comment>
         <translation>放行从 %1 到 %2 的数据包</translation>
-    </message>
-    <message>
-        <source>send packet %1 again</source>
-        <comment>you …</comment>
-        <translation>重发数据包 %1</translation>
     </message>
     <message>
         <source>read entries %1 to %2</source>
@@ -20620,6 +20861,51 @@ index %1 and term %2</source>
         <source>%1 · the request is not among those entries</source>
         <translation>%1 · 请求不在这些条目之中</translation>
     </message>
+    <message>
+        <source>the packet “%1” from %2 to %3</source>
+        <comment>you drop …</comment>
+        <translation>从 %2 发往 %3 的数据包“%1”</translation>
+    </message>
+    <message>
+        <source>packet %1</source>
+        <comment>you drop …</comment>
+        <translation>数据包 %1</translation>
+    </message>
+    <message>
+        <source>drop %1</source>
+        <comment>you …, a packet</comment>
+        <translation>丢弃%1</translation>
+    </message>
+    <message>
+        <source>deliver %1 immediately</source>
+        <comment>you …, a packet</comment>
+        <translation>立即投递%1</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <comment>you …, a packet</comment>
+        <translation>重复%1</translation>
+    </message>
+    <message>
+        <source>hold %1</source>
+        <comment>you …, a packet</comment>
+        <translation>暂扣%1</translation>
+    </message>
+    <message>
+        <source>release %1</source>
+        <comment>you …, a packet</comment>
+        <translation>放行%1</translation>
+    </message>
+    <message>
+        <source>let other packets overtake %1</source>
+        <comment>you …, a packet</comment>
+        <translation>让其他数据包超越%1</translation>
+    </message>
+    <message>
+        <source>send %1 again</source>
+        <comment>you …, a packet</comment>
+        <translation>重发%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -21408,10 +21694,6 @@ index %1 and term %2</source>
         <translation>输入或粘贴每份日志的任期：日志之间用“/”分隔，“-”表示空日志，“?”表示未知日志。也可以点击单元格直接输入。</translation>
     </message>
     <message>
-        <source>What becomes of an entry?</source>
-        <translation>条目的命运如何？</translation>
-    </message>
-    <message>
         <source>Show me</source>
         <translation>演示给我看</translation>
     </message>
@@ -21426,6 +21708,32 @@ index %1 and term %2</source>
     <message>
         <source>Play the repair</source>
         <translation>播放修复过程</translation>
+    </message>
+    <message>
+        <source>Questions and answers</source>
+        <translation>问题与答案</translation>
+    </message>
+    <message>
+        <source>Reveal</source>
+        <comment>an answer</comment>
+        <translation>揭晓</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <comment>an answer</comment>
+        <translation>隐藏</translation>
+    </message>
+    <message>
+        <source>Reveals the next answer (PageDown).</source>
+        <translation>揭晓下一个答案（PageDown）。</translation>
+    </message>
+    <message>
+        <source>Hides the last answer (PageUp).</source>
+        <translation>隐藏上一个答案（PageUp）。</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>哪些条目是安全的？</translation>
     </message>
 </context>
 <context>
@@ -23781,6 +24089,10 @@ since %2</source>
         <source>Answer the question first, so that Why does not give it away.</source>
         <translation>请先回答问题，以免“为什么”透露答案。</translation>
     </message>
+    <message>
+        <source>Why is off for now, because it could give away the answers or the moves of this exercise.</source>
+        <translation>“为什么”暂时关闭，因为它可能泄露本练习的答案或操作。</translation>
+    </message>
 </context>
 <context>
     <name>ui::alight</name>
@@ -24486,6 +24798,10 @@ since %2</source>
         <source>There is not enough memory for this picture. Choose a smaller size.</source>
         <translation>内存不足，无法生成此图片。请选择较小的尺寸。</translation>
     </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
 </context>
 <context>
     <name>ui::exports::FfmpegSink</name>
@@ -24607,6 +24923,61 @@ since %2</source>
     </message>
 </context>
 <context>
+    <name>ui::exports::HandoutDialog</name>
+    <message>
+        <source>Contents</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>With the answers</source>
+        <translation>包含答案</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>Faults and costs</source>
+        <translation>故障与代价</translation>
+    </message>
+    <message>
+        <source>Each caption gets a figure. A page ends after each question, so that the next caption does not give the answer away.</source>
+        <translation>每条解说配一张图。每个问题之后换页，以免下一条解说泄露答案。</translation>
+    </message>
+    <message>
+        <source>Each caption gets a figure.</source>
+        <translation>每条解说配一张图。</translation>
+    </message>
+    <message>
+        <source>Each bookmark gets a figure of the view on the stage.</source>
+        <translation>每个书签配一张当前主视图的图。</translation>
+    </message>
+    <message>
+        <source>One page for a ticket: what each fault cost, and the longest outage with its messages.</source>
+        <translation>可附在工单上的一页：每个故障的代价，以及最长的中断及其消息。</translation>
+    </message>
+    <message>
+        <source>A handout can have at most %1 figures, and this one would have %2.</source>
+        <translation>一份讲义最多有 %1 张图，而这份会有 %2 张。</translation>
+    </message>
+    <message>
+        <source>Export handout</source>
+        <translation>导出讲义</translation>
+    </message>
+    <message>
+        <source>This lesson</source>
+        <translation>本课</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+</context>
+<context>
     <name>ui::exports::PictureDialog</name>
     <message>
         <source>Format</source>
@@ -24685,10 +25056,6 @@ since %2</source>
         <translation>PNG：位图</translation>
     </message>
     <message>
-        <source>Light, for printing</source>
-        <translation>浅色，适合打印</translation>
-    </message>
-    <message>
         <source>Same as the window</source>
         <translation>与窗口相同</translation>
     </message>
@@ -24723,6 +25090,10 @@ since %2</source>
     <message>
         <source>%1; the text is searchable</source>
         <translation>%1；文字可搜索</translation>
+    </message>
+    <message>
+        <source>White, for slides and print</source>
+        <translation>白色，用于幻灯片和打印</translation>
     </message>
 </context>
 <context>
@@ -26561,10 +26932,6 @@ since %2</source>
         <translation>节点先持久化任期和投票，再响应。</translation>
     </message>
     <message>
-        <source>A node that restarts can forget its vote and vote twice in the same term.</source>
-        <translation>节点重启后可能忘记投过票，在同一任期投票两次。</translation>
-    </message>
-    <message>
         <source>Election restriction</source>
         <translation>选举限制</translation>
     </message>
@@ -27157,6 +27524,26 @@ since %2</source>
         <source>A leader commits any entry that has enough copies, even one from an earlier term.</source>
         <translation>只要副本足够，领导者就提交条目，即使它来自较早的任期。</translation>
     </message>
+    <message>
+        <source>A node keeps its vote only in memory, and forgets it when it restarts.</source>
+        <translation>节点只把投票保存在内存中，重启后就会忘记。</translation>
+    </message>
+    <message>
+        <source>A node writes its vote to disk, and reads it back when it restarts.</source>
+        <translation>节点把投票写入磁盘，并在重启时读回。</translation>
+    </message>
+    <message>
+        <source>A node that restarts has forgotten its vote, and can vote again in the same term.</source>
+        <translation>节点重启后会忘记自己的投票，因而可以在同一任期再投一次。</translation>
+    </message>
+    <message>
+        <source>Vote after fsync</source>
+        <translation>fsync 之后才投票</translation>
+    </message>
+    <message>
+        <source>The reply leaves before the write ends. A node that crashes in between can vote twice in the same term.</source>
+        <translation>响应在写入完成之前就已发出。节点若在此期间崩溃，就可能在同一任期投两次票。</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -27259,6 +27646,21 @@ since %2</source>
     </message>
 </context>
 <context>
+    <name>ui::scenarios::Answering</name>
+    <message>
+        <source>Click all that apply, here or in the picture and the logs.</source>
+        <translation>点击所有符合的选项，也可在图中或日志中点击。</translation>
+    </message>
+    <message>
+        <source>Click one, here or in the picture and the logs.</source>
+        <translation>点击一个选项，也可在图中或日志中点击。</translation>
+    </message>
+    <message>
+        <source>Click all that apply.</source>
+        <translation>点击所有符合的选项。</translation>
+    </message>
+</context>
+<context>
     <name>ui::scenarios::ExercisePanel</name>
     <message>
         <source>Hint</source>
@@ -27289,6 +27691,11 @@ since %2</source>
     <message>
         <source>Hint %1 of %2: %3</source>
         <translation>提示 %1 / %2：%3</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>检查</translation>
     </message>
 </context>
 <context>
@@ -27397,11 +27804,6 @@ since %2</source>
         <translation>回答正确。%1</translation>
     </message>
     <message>
-        <source>Not quite. The answer is “%1”. %2</source>
-        <comment>the right answer, its explanation</comment>
-        <translation>不太对。答案是“%1”。%2</translation>
-    </message>
-    <message>
         <source>Not quite. %1 Try again.</source>
         <comment>why the answer is wrong</comment>
         <translation>不太对。%1再试一次。</translation>
@@ -27467,6 +27869,25 @@ since %2</source>
     <message>
         <source>Shows the toolbar and the play bar, so that you can try your own ideas.</source>
         <translation>显示工具栏和播放栏，方便你尝试自己的想法。</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>The right answers are: %1. %2</source>
+        <comment>a list, its explanation</comment>
+        <translation>正确答案是：%1。%2</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <comment>the picked answers</comment>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Not quite. %1</source>
+        <comment>the explanation</comment>
+        <translation>不太对。%1</translation>
     </message>
 </context>
 <context>
@@ -27842,6 +28263,22 @@ since %2</source>
     <message>
         <source>the session no longer keeps the reply to request %1</source>
         <translation>会话已不再保留对请求 %1 的回复</translation>
+    </message>
+    <message>
+        <source>A name has 1 to %1 characters.</source>
+        <translation>名称须为 1 到 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a name. Begin with a letter or digit, and use only those, spaces, periods, hyphens and apostrophes.</source>
+        <translation>“%1”不能用作名称。请以文字或数字开头，此外只能使用空格、句点、连字符和撇号。</translation>
+    </message>
+    <message>
+        <source>“%1” could be taken for a node&apos;s id.</source>
+        <translation>“%1”可能被误认为节点的 ID。</translation>
+    </message>
+    <message>
+        <source>Two nodes have the name “%1”.</source>
+        <translation>有两个节点都叫“%1”。</translation>
     </message>
 </context>
 <context>
@@ -31822,6 +32259,10 @@ since %2</source>
     <message>
         <source>Why has %1 not won term %2?</source>
         <translation>为什么 %1 还没有赢得任期 %2？</translation>
+    </message>
+    <message>
+        <source>%1 will restart with term %2 and its log up to index %3, but without a vote, because the rule “%4” is off.</source>
+        <translation>规则“%4”已关闭，所以 %1 重启后仍有任期 %2 和直到索引 %3 的日志，却没有投票记录。</translation>
     </message>
 </context>
 </TS>

@@ -38,7 +38,9 @@ raftarium_library(app_window COLD
     layout/earlierlayout.cpp layout/earlierlayout.h
     layout/footer.cpp layout/footer.h
     layout/panels.cpp layout/panels.h
+    layout/ink.cpp layout/ink.h
     layout/presenter.cpp layout/presenter.h
+    layout/presenterline.cpp layout/presenterline.h
     layout/sideview.cpp layout/sideview.h
     layout/showpanel.cpp layout/showpanel.h
     layout/stage.cpp layout/stage.h
@@ -91,13 +93,17 @@ raftarium_library(app_window COLD
     runs/experimentcontroller.cpp runs/experimentcontroller.h
     runs/exporter.cpp runs/exporter.h
     runs/exportfilm.cpp
+    runs/exporthandout.cpp
     runs/fileopener.cpp runs/fileopener.h
+    runs/handouts.cpp runs/handouts.h
     runs/labplay.cpp runs/labplay.h
     runs/lockstep.cpp runs/lockstep.h
     runs/outcomespanel.cpp runs/outcomespanel.h
     runs/outsidecontroller.cpp runs/outsidecontroller.h
     runs/packethand.cpp runs/packethand.h
     runs/runcontroller.cpp runs/runcontroller.h
+    runs/runfigures.cpp runs/runfigures.h
+    runs/ticket.cpp runs/ticket.h
     runs/whatif.cpp runs/whatif.h
 
     actions/actions.h

@@ -9,6 +9,7 @@
 #include "app/window/common/storesettings.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/presenter.h"
+#include "app/window/layout/presenterline.h"
 #include "app/window/layout/showpanel.h"
 #include "app/window/layout/stage.h"
 #include "app/window/layout/viewpointcontroller.h"
@@ -107,6 +108,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     declareEditActions(m_context);
     declareNodeActions(m_actions, m_session, deeds);
     declareMemberActions(m_actions, m_session);
+    declareNamesAction(m_context);
     declareFaultActions(m_actions, m_session, deeds);
     declareRunActions(m_actions, m_session);
     declareTimeActions(m_context, *m_branches, *m_bookmarks);
@@ -117,10 +119,15 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_lessons = std::make_unique<LessonController>(m_context);
     connect(m_lessons.get(), &LessonController::changed, this, [this] { m_document.setPresenting(m_lessons->isPresenting()); });
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>(), page = findChild<ui::PageView*>()] {
-        why->setWithheld(m_lessons->hasOpenQuestion());
+        using enum ui::WhyView::Withheld;
+        why->setWithheld(m_lessons->withholdsWhy() ? ForExercise : m_lessons->hasOpenQuestion() ? ForQuestion : No);
         page->setWithheld(m_lessons->hasOpenQuestion());
         m_logs->setPlain(m_lessons->isGuided());
         m_logs->setWithheld(m_lessons->withholdsAnswer() || (m_lessons->playing() && m_lessons->playing()->isPractice));
+    });
+    connect(m_lessons.get(), &LessonController::choicesChanged, this, [this] {
+        m_context.picture.setChoices(m_lessons->choices());
+        m_logs->setChoices(m_lessons->choices());
     });
     m_branches->setLessons(m_lessons.get());
     m_exporter->setLessons(m_lessons.get());
@@ -142,7 +149,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
         m_topBar->status().setWithholdsCommit(m_lessons->withholdsAnswer());
         m_workspaces->setAsking(m_lessons->isAsking());
-        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->keepsToKnownWords() || m_lessons->withholdsAnswer());
+        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->keepsToKnownWords() || m_lessons->withholdsAnswer() || m_lessons->withholdsWhy());
     });
     connect(&m_document, &Document::changed, this, [this] {
         const raft::scenario::Scenario* playing = m_lessons->playing();
@@ -161,6 +168,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         showRulesOff();
     });
     connect(m_status, &StatusLine::messageChanged, &m_lessons->bar(), &ui::scenarios::StoryPanel::setNotice);
+    connect(m_status, &StatusLine::messageChanged, &m_lessons->presenter().line(), &PresenterLine::setNotice);
     connect(m_tour.get(), &TourController::changed, this, [this, modes] {
         modes->setWithheld(m_tour->isWelcoming());
         m_status->setControlsWithheld(m_tour->isWelcoming());
@@ -191,7 +199,13 @@ WindowDeeds MainWindow::makeDeeds()
     deeds.areFatesMarked = [this] { return m_logs != nullptr && m_logs->marksFates(); };
     deeds.openLink = [this] { openLink(QGuiApplication::clipboard()->text()); };
     deeds.copyLink = [this] { m_runs->copyLink(); };
-    deeds.append = [this] { m_topBar->append(); };
+    deeds.append = [this] {
+        if (!m_lessons->isPresenting())
+            return m_topBar->append();
+        // The toolbar's box that chooses the node is hidden.
+        const raft::trace::NodeState* leader = m_session.state().leader();
+        m_topBar->appendAt(m_session.selectedNode().value_or(leader ? leader->id : raft::NodeId()));
+    };
     deeds.partition = [this] { choosePartition(m_context); };
     deeds.resetLayout = [this] { m_workspaces->reset(); };
     deeds.saveLayout = [this] { saveLayout(); };

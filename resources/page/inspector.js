@@ -22,10 +22,10 @@ function nodeFacts({film, frame}, node) {
   const table = html("table", "",
     html("tr", "", html("td", ""), html("th", "", "nextIndex"), html("th", "", "matchIndex")));
   for (let i = 0; i < peers.length; i += 3) {
-    const cells = [film.nodes[peers[i]].name, String(peers[i + 1]), String(peers[i + 2])];
+    const cells = [film.nodes[peers[i]].label, String(peers[i + 1]), String(peers[i + 2])];
     table.append(html("tr", "", ...cells.map(cell => html("td", "", cell))));
   }
-  return [html("b", "", node.name), factList([[labels.role, film.texts[role]], ["currentTerm", term],
+  return [html("b", "", node.label), factList([[labels.role, film.texts[role]], ["currentTerm", term],
     ["votedFor", vote < 0 ? -1 : film.texts[vote] || "–"], ["lastLogIndex", film.hasLogs ? last : -1],
     ["commitIndex", rowAt(film.summary, frame)[2] < 0 ? -1 : committed], ["lastApplied", applied]]),
   html("p", "values", film.texts[values]), peers.length > 0 ? table : ""];
@@ -56,7 +56,7 @@ function drawInspector(view, isPlaying, select, checks) {
   const {film, frame, selected} = view;
   const flying = packetsAt(film, frame).filter(row => row[1] < 0 || frame < row[0] + row[1]);
   /** @type {(row: number[]) => string} */
-  const describe = row => `${film.nodes[row[2]].name} → ${film.nodes[row[3]].name} · ${film.texts[row[5]]}`;
+  const describe = row => `${film.nodes[row[2]].label} → ${film.nodes[row[3]].label} · ${film.texts[row[5]]}`;
   const packet = flying.find(row => row[9] === selected.packet);
   const node = film.nodes.find(each => each.name === selected.node && each.state[0][0] <= frame);
   const [, term, contents] = node && selected.index ? rowAt(node.cells.get(selected.index) || [], frame) : [];

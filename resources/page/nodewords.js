@@ -113,7 +113,7 @@ function leftIn(label, width) {
 function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames, boxes}, wantsRow) {
   const {film, frame, shows, isAsking, viewpoint} = view;
   const [look, status, , values, , vote, , , remark] = rowAt(node.state, frame);
-  const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: []};
+  const label = {side, width: room.width / type, name: node.label, status: "", notes: [], pieces: []};
   if (look === undefined || hasOnlyNames) return label;
   const isWithheld = !shows("roles") || (isAsking && film.texts[look].endsWith("stranded"));
   const showsVote = node.name === viewpoint ? shows("everything") : Boolean(viewpoint) || shows("votes");

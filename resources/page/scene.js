@@ -48,7 +48,8 @@ function labelsOfSelection({film, frame, selected}) {
     const [, request] = film.requests.find(row => row[0] === packet[5]) || [];
     const [from, to] = [nodes[packet[2]].name, nodes[packet[3]].name];
     const strip = request && JSON.parse(texts[request]);
-    return {names: [nameOf(packet)], strip: strip && {...strip, from, to, title: filled(strip.title, from, to)}};
+    const title = strip ? filled(strip.title, nodes[packet[2]].label, nodes[packet[3]].label) : "";
+    return {names: [nameOf(packet)], strip: strip && {...strip, from, to, title}};
   }
   const [node, other] = [selected.node, selected.to].map(name => nodes.findIndex(each => each.name === name));
   if (node < 0) return undefined;
@@ -61,7 +62,7 @@ function labelsOfSelection({film, frame, selected}) {
   const marks = progress.flatMap((peer, i) =>
     i % 3 === 0 && peer !== leader && [leader, peer].includes(node) ? [progress.slice(i, i + 3)] : []);
   return {notes: note ? [[node, texts[note]]] : [], marks,
-    logNotes: marks.length > 0 ? [["progress", filled(labels.keepsMarks, nodes[leader].name)]] : []};
+    logNotes: marks.length > 0 ? [["progress", filled(labels.keepsMarks, nodes[leader].label)]] : []};
 }
 
 /**

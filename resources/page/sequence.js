@@ -214,8 +214,9 @@ class Diagram {
 
   showLanes() {
     const {film, frame} = this.player;
-    const names = film.nodes.filter(({state}) => state[0][0] <= frame).map(node => node.name);
-    showMenu(names.map(name => button(`${this.hiddenNodes.includes(name) ? "" : "✓ "}${name}`, () => {
+    const nodes = film.nodes.filter(({state}) => state[0][0] <= frame);
+    const names = nodes.map(node => node.name);
+    showMenu(nodes.map(({name, label}) => button(`${this.hiddenNodes.includes(name) ? "" : "✓ "}${label}`, () => {
       const hidden = names.filter(each => this.hiddenNodes.includes(each) !== (each === name));
       this.hiddenNodes = hidden.length < names.length ? hidden : []; // Hiding the last lane brings all back.
       this.redraw();

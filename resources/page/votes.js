@@ -41,8 +41,9 @@ function voteGrid({film, frame, shows, selected, highlight}, first, end) {
   const nodes = film.nodes.filter(({state}) => state[0][0] <= frame);
   const corner = html("th", "", shows("terms") ? labels.voteCorner : "");
   const heads = html("tr", "", corner);
-  const rows = nodes.map(({name}) => html("tr", (selected.node ? selected.node === name : highlight.includes(name))
-    ? "chosen" : "", Object.assign(html("th", "", name), {scope: "row"})));
+  const rows = nodes.map(({name, label}) => html("tr",
+    (selected.node ? selected.node === name : highlight.includes(name)) ? "chosen" : "",
+    Object.assign(html("th", "", label), {scope: "row"})));
   const outcomes = html("tr", "", html("th", ""));
   for (let position = first; position < end; ++position) {
     const [head, outcome, ...cells] =
@@ -216,7 +217,7 @@ class VotesPanel {
   drawRace({film, frame, shows}) {
     const [title, notice, scale, ...obstacles] = rowAt(film.race, frame);
     const next = rowAt(film.nextTimeouts, frame);
-    const bars = obstacles.map((text, i) => ({name: film.nodes[i].name, words: film.texts[text],
+    const bars = obstacles.map((text, i) => ({name: film.nodes[i].label, words: film.texts[text],
       isNext: next.includes(i),
       color: termClass(shows("terms") ? Math.max(1, rowAt(film.nodes[i].state, frame)[2]) : 1),
       timer: rowAt(film.nodes[i].timer, frame)}));

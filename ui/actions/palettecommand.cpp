@@ -28,7 +28,10 @@ PaletteOffer offerForEach(ActionRegistry& registry, const QString& id, const QSt
         else
             allowed << node;
     }
-    const QString label = (allowed.isEmpty() ? nodes : allowed).join(QStringLiteral(", "));
+    QStringList labels = allowed.isEmpty() ? nodes : allowed;
+    for (const ActionTarget& target : registry.targets())
+        std::ranges::replace(labels, target.value.toString(), target.label);
+    const QString label = labels.join(QStringLiteral(", "));
     const auto run = [&registry, id, allowed] {
         for (const QString& node : allowed)
             registry.trigger(id, node);

@@ -139,7 +139,7 @@ QList<PaletteRow> PaletteModel::rowsOf(const PaletteMatch& match, const QStringL
     const auto selected = match.command->nodes == PaletteCommand::Nodes::Required ? m_registry.currentTarget() : std::nullopt;
     QStringList reasons;
     for (const QString& node : nodes) {
-        if (named.contains(node) || (selected && selected->label == node))
+        if (named.contains(node) || (selected && selected->value == node))
             continue;
         PaletteRow choice = rowWith(node);
         choice.shortcut.clear();
@@ -149,7 +149,7 @@ QList<PaletteRow> PaletteModel::rowsOf(const PaletteMatch& match, const QStringL
             reasons << choice.reason;
     }
     if (selected && m_continued.id.isEmpty()) {
-        if (const PaletteRow own = rowWith(selected->label); own.reason.isEmpty() || rows.size() == 1) {
+        if (const PaletteRow own = rowWith(selected->value.toString()); own.reason.isEmpty() || rows.size() == 1) {
             rows.first() = own;
             return rows;
         }
@@ -174,7 +174,7 @@ void PaletteModel::setQuery(const QString& query)
         m_continued = {};
     QStringList nodes;
     for (const ActionTarget& target : m_registry.targets())
-        nodes << target.label;
+        nodes << target.value.toString();
 
     std::multimap<std::tuple<PaletteMatch::Fit, bool, qsizetype>, QList<PaletteRow>, std::greater<>> ranked;
     for (const PaletteMatch& match : m_search->find(m_query, nodes)) {

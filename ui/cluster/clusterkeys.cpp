@@ -5,8 +5,10 @@
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/frames.h"
+#include "ui/cluster/freeroom.h"
 #include "ui/cluster/linkmenu.h"
 #include "ui/session/session.h"
+#include "ui/theme/kind.h"
 #include "ui/theme/plaintext.h"
 
 #include <QContextMenuEvent>
@@ -64,6 +66,14 @@ void addPacketActions(QMenu* menu, ActionRegistry& actions, QObject* context)
     }
 }
 
+// In the large type of presenter mode, a menu would cover half of the screen.
+void popUp(QMenu& menu, QPoint global, bool isPresenting)
+{
+    if (isPresenting)
+        setKind(&menu, "short");
+    menu.popup(global);
+}
+
 } // namespace
 
 void ClusterView::contextMenuEvent(QContextMenuEvent* event)
@@ -83,10 +93,7 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
         subject = NodeRef{entry->node};
     if (const auto* node = std::get_if<NodeRef>(&subject)) {
         m_session.select(subject);
-        const ActionTarget target{QString(text::of(node->node)), text::of(node->node)};
-        QMenu* menu = m_actions.createContextMenu(nodeMenu(), target, this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->popup(global);
+        showNodeMenu(node->node, global);
     } else if (const auto* packet = std::get_if<PacketRef>(&subject)) {
         showPacketMenu(*packet, global);
     } else if (const auto* link = std::get_if<LinkRef>(&subject)) {
@@ -99,8 +106,43 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
                                                    QStringLiteral("view.why"), QStringLiteral("view/arrangement"), QStringLiteral("view.fit")},
                                                   ActionTarget{}, this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->popup(global);
+        popUp(*menu, global, m_isPresenting);
     }
+}
+
+// Before a class, the menu has what students ask about most, and stands where it hides no node and no log.
+void ClusterView::showNodeMenu(const raft::NodeId& node, QPoint global)
+{
+    const ActionTarget target{QString(text::id(node)), text::of(node)};
+    const QStringList usual = QStringLiteral("node.kill node.start node.timeOut node.append node.isolate node.seeAs").split(u' ');
+    QMenu* menu = m_actions.createContextMenu(m_isPresenting ? usual : nodeMenu(), target, this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    if (!m_isPresenting)
+        return menu->popup(global);
+    QStringList rest = QStringList{QStringLiteral("faults.healAll"), QString()} + nodeMenu();
+    rest.removeIf([&usual](const QString& id) { return usual.contains(id); });
+    menu->addMenu(m_actions.createContextMenu(rest, target, menu))->setText(tr("More"));
+    setKind(menu, "short");
+    for (QAction* entry : menu->actions()) { // Icons and keys would make it half as wide again.
+        entry->setIconVisibleInMenu(false);
+        entry->setText(entry->text().section(u'\t', 0, 0));
+    }
+    const QPointF pointer = mapFromGlobal(global);
+    std::vector<QRectF> discs, words, own;
+    for (const picture::NodeShape& shape : m_picture.nodes) {
+        const QPointF corner(shape.radius, shape.radius);
+        discs.emplace_back(shape.center - corner, shape.center + corner);
+        words.insert(words.end(), {discs.back(), m_picture.wordsOf(shape)});
+        if (shape.id == node)
+            own = {discs.back()};
+    }
+    // It spares as much as there is room for, and rather covers the caption than a node.
+    const QRectF here = rect(), withCaption(0, 0, width(), window()->height() - mapTo(window(), QPoint()).y());
+    for (const auto& [area, spared] : {std::pair(here, &words), {here, &discs}, {withCaption, &discs}, {withCaption, &own}}) {
+        if (const QRectF room = picture::freeRoom(menu->sizeHint(), pointer, area, *spared); !room.isNull())
+            return menu->popup(mapToGlobal(room.topLeft().toPoint()));
+    }
+    menu->popup(global);
 }
 
 // Boxes fill most of the picture, so their menu also has the most common commands for the cluster.
@@ -123,7 +165,7 @@ bool ClusterView::showFrameMenu(QPointF point, QPoint global)
         addLinkFaults(*menu, m_session, m_picture.frames[pair->label.one].label.name, m_picture.frames[pair->label.other].label.name);
     m_actions.prune(menu);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->popup(global);
+    popUp(*menu, global, m_isPresenting);
     return true;
 }
 
@@ -150,7 +192,7 @@ void ClusterView::showPacketMenu(const PacketRef& packet, QPoint global)
             m_session.submit(command::ReplayPacket{packet.packet.number, packet.packet.copies});
         });
         addWhy(menu, packet);
-        menu->popup(global);
+        popUp(*menu, global, m_isPresenting);
         return;
     }
     add(tr("Deliver this packet now"), "packets.deliver", What::DeliverNow);
@@ -164,7 +206,7 @@ void ClusterView::showPacketMenu(const PacketRef& packet, QPoint global)
     addPacketActions(menu, m_actions, this);
     addWhy(menu, packet);
     m_actions.prune(menu);
-    menu->popup(global);
+    popUp(*menu, global, m_isPresenting);
 }
 
 void ClusterView::showLinkMenu(const LinkRef& link, QPoint global)
@@ -184,7 +226,7 @@ void ClusterView::showLinkMenu(const LinkRef& link, QPoint global)
     addLinkFaults(*menu, m_session, link.from, link.to);
     addWhy(menu, link);
     m_actions.prune(menu);
-    menu->popup(global);
+    popUp(*menu, global, m_isPresenting);
 }
 
 // ------------------------------------------------------------ keyboard

@@ -27,7 +27,7 @@ QJsonArray written(const KnownPlaces::Nodes& nodes)
 {
     QJsonArray names;
     for (const NodeId& node : nodes)
-        names.append(QString(text::of(node)));
+        names.append(QString(text::id(node)));
     return names;
 }
 
@@ -102,7 +102,7 @@ void KnownPlaces::save(QSettings& settings) const
             datacentres.append(QJsonObject{{QStringLiteral("name"), name}, {QStringLiteral("nodes"), written(nodes)}});
         QJsonObject moved;
         for (const auto& [node, share] : known.moved)
-            moved.insert(text::of(node), QJsonArray{share.x(), share.y()});
+            moved.insert(text::id(node), QJsonArray{share.x(), share.y()});
         all.append(QJsonObject{{QStringLiteral("nodes"), written(known.nodes)}, {QStringLiteral("datacentres"), datacentres}, {QStringLiteral("moved"), moved}});
     }
     settings.setValue(settingPlaces(), QJsonDocument(all).toJson(QJsonDocument::Compact));

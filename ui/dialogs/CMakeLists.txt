@@ -14,6 +14,8 @@ raftarium_library(ui_dialogs COLD
     harmdialog.h
     limitsdialog.cpp
     limitsdialog.h
+    namesdialog.cpp
+    namesdialog.h
     newclusterdialog.cpp
     newclusterdialog.h
     partitiondialog.cpp

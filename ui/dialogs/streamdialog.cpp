@@ -23,7 +23,7 @@ StreamDialog::StreamDialog(const raft::trace::ClusterState& state, ThemeManager&
     m_rate->setValue(10);
     m_node->addItem(QString(), QString());
     for (const raft::trace::NodeState& node : state.nodes)
-        m_node->addItem(text::of(node.id), QString(text::of(node.id)));
+        m_node->addItem(text::of(node.id), QString(text::id(node.id)));
     auto* form = new QFormLayout;
     form->addRow(say(new QLabel(this), [] { return tr("Requests"); }), m_rate);
     form->addRow(say(new QLabel(this), [] { return tr("Send to"); }), m_node);

@@ -73,8 +73,10 @@ void LogsView::retranslate()
 
 void LogsView::changeEvent(QEvent* event)
 {
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange) { // The nodes may have other names too.
         retranslate();
+        takeTheme();
+    }
     QAbstractScrollArea::changeEvent(event);
 }
 

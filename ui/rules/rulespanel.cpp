@@ -87,7 +87,7 @@ void RulesPanel::fillTargets()
     m_target->clear();
     m_target->addItem(tr("Rules of all nodes"), QString());
     for (const raft::trace::NodeState& node : m_session.state().nodes)
-        m_target->addItem(tr("Rules of %1 only").arg(text::of(node.id)), QString(text::of(node.id)));
+        m_target->addItem(tr("Rules of %1 only").arg(text::of(node.id)), QString(text::id(node.id)));
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
     m_target->setAccessibleName(tr("Apply to"));
 }

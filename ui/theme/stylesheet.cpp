@@ -44,6 +44,8 @@ QMenuBar::item:pressed { background: @pressed; color: @text; }
 QMenu { background: @raised; color: @text; border: 1px solid @border; padding: $5px; icon-size: $16px; }
 QMenu::item { background: transparent; padding: $6px $18px $6px $8px; margin: 0 $1px; border: 1px solid transparent;
     border-radius: $6px; }
+QMenu[kind="short"], QMenu[kind="short"] QMenu { font-size: $11px; padding: $2px; icon-size: $12px; }
+QMenu[kind="short"]::item, QMenu[kind="short"] QMenu::item { padding: $2px $12px $2px $7px; }
 QMenu::item:selected { background: @selection; }
 QMenu::item:disabled { color: @textDisabled; }
 QMenu::item:disabled:selected { background: transparent; border-color: @border; }
@@ -115,6 +117,9 @@ QToolButton[kind="pill"] { background: @sunken; color: @textMuted; border: 1px s
     padding: $5px $12px; min-height: $16px; }
 QToolButton[kind="pill"]:hover { border-color: @outline; color: @text; }
 QToolButton[kind="pill"]:focus { border: 2px solid @focus; padding: %4px %11px; }
+#presenterLine { background: @surface; border-top: 1px solid @border; }
+#presenterLine QLabel, #presenterLine QToolButton { font-size: $11px; }
+#presenterLine QToolButton { min-height: $14px; padding: $1px $5px; margin: $1px 0; icon-size: $14px; }
 QToolButton::menu-indicator { width: 0; }
 QDockWidget > QAbstractButton { padding: 0; border-radius: $4px; }
 QCheckBox, QRadioButton { color: @text; padding: $2px; spacing: $8px; }

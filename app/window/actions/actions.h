@@ -39,6 +39,7 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
 void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Exporter& exporter);
 void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
+void declareNamesAction(const WindowContext& context);
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareReadActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);

@@ -60,7 +60,8 @@ constexpr MenuLayout menuLayouts[] = {
      "faults | node cluster/members cluster/rules cluster.electionsByHand"},
     {"cluster/rules", nullptr, "* | cluster.changeLine cluster.findHarm cluster.trueRule"},
     {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
-     "members.addNode cluster.dataCenters members.abortChange members.abortTransfer | cluster.forceRecovery"},
+     "members.addNode cluster.dataCenters cluster.names members.abortChange members.abortTransfer | "
+     "cluster.forceRecovery"},
 };
 
 void declareFileActions(const WindowContext& context)

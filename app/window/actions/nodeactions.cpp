@@ -3,10 +3,15 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/common/tr.h"
+#include "app/window/document/document.h"
+#include "app/window/document/undo.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/dialogs/namesdialog.h"
 #include "ui/session/session.h"
+
+#include <QMainWindow>
 
 namespace app {
 
@@ -36,6 +41,29 @@ void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session,
             .unlessFor([&session, crash](const QVariant& target) { return obstacleToCommand(session, crash(target)); })
             .doesTo([&session, crash](const QVariant& target) { session.submit(crash(target)); });
     }
+}
+
+void declareNamesAction(const WindowContext& context)
+{
+    const auto ask = [&context] {
+        std::vector<raft::NodeId> nodes;
+        for (const raft::trace::NodeState& node : context.session.state().nodes)
+            nodes.push_back(node.id);
+        const ui::text::NodeNames former = ui::text::names();
+        ui::NamesDialog dialog(nodes, former, context.session.selectedNode(), &context.window);
+        if (dialog.exec() != QDialog::Accepted || dialog.names() == former)
+            return;
+        const auto rename = [&document = context.document](const ui::text::NodeNames& names) {
+            document.setNames(names);
+            document.noteEdit();
+        };
+        context.undo.record({[] { return Tr::tr("You name the nodes"); }, std::bind_front(rename, former), std::bind_front(rename, dialog.names()), [] { return true; }});
+        rename(dialog.names());
+    };
+    ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.names", "typography")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Name nodes…"), QT_TRANSLATE_NOOP("app::actions", "Shows names such as Alice or Frankfurt in place of the nodes' ids."))
+        .unless([&context] { return context.session.state().nodes.empty() ? std::optional(Tr::tr("There is no run yet.")) : std::nullopt; })
+        .does(ask);
 }
 
 void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds)
@@ -97,12 +125,12 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
     registry.setTargets(
         [&session]() -> std::optional<ui::ActionTarget> {
             const auto node = session.selectedNode();
-            return node ? std::optional(ui::ActionTarget{QString(ui::text::of(*node)), ui::text::of(*node)}) : std::nullopt;
+            return node ? std::optional(ui::ActionTarget{QString(ui::text::id(*node)), ui::text::of(*node)}) : std::nullopt;
         },
         [&session] {
             QList<ui::ActionTarget> all;
             for (const raft::trace::NodeState& node : session.state().nodes)
-                all.append({QString(ui::text::of(node.id)), ui::text::of(node.id)});
+                all.append({QString(ui::text::id(node.id)), ui::text::of(node.id)});
             return all;
         });
 }

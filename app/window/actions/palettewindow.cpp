@@ -42,6 +42,11 @@ std::function<ui::PaletteOffer(const PaletteArguments&)> running(const std::func
 // Selectors are resolved here, so that the palette can show which nodes it is about to act on.
 std::optional<QStringList> nodesSelectedBy(const QString& word, const ui::Session& session)
 {
+    for (const auto& [node, name] : ui::text::names()) {
+        if (word.compare(QString::fromStdString(name), Qt::CaseInsensitive) == 0
+            && session.state().node(node) != nullptr && !raft::cluster::isSelector(nodeOf(word)))
+            return QStringList{ui::text::id(node)};
+    }
     const raft::NodeId name = nodeOf(word);
     const bool isOrdinaryWord = word == u"up" || word == u"others";
     if (isOrdinaryWord
@@ -49,7 +54,7 @@ std::optional<QStringList> nodesSelectedBy(const QString& word, const ui::Sessio
         return std::nullopt;
     QStringList names;
     for (const raft::NodeId& node : nodesMeantBy(name, session))
-        names << ui::text::of(node);
+        names << ui::text::id(node);
     return names;
 }
 

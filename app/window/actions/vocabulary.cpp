@@ -81,6 +81,8 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.record", "record|raftlog, save|start|export recording|trace|raftlog, record run"},
     {"cluster.exportPicture",
      "export, picture|png|svg|pdf|print, export|save picture|png|svg|pdf|diagram|chart"},
+    {"cluster.copyPicture", "clipboard, copy picture|figure|image|diagram|svg"},
+    {"cluster.exportHandout", "handout|worksheet|ticket, export|print handout|worksheet|bookmarks|costs"},
     {"cluster.exportFilm", "video|gif|mp4|webm, export|save|record video|gif|mp4|webm"},
     {"cluster.exportTranscript",
      "transcript|markdown, export|save transcript|markdown|text|narration|events|log"},

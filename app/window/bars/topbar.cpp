@@ -116,7 +116,7 @@ void TopBar::refreshNodes()
     m_target->clear();
     m_target->addItem(tr("to any node"), QString());
     for (const raft::trace::NodeState& node : m_session.state().nodes)
-        m_target->addItem(tr("to %1").arg(ui::text::of(node.id)), QString(ui::text::of(node.id)));
+        m_target->addItem(tr("to %1").arg(ui::text::of(node.id)), QString(ui::text::id(node.id)));
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
 }
 
@@ -125,7 +125,7 @@ void TopBar::followViewpoint()
 {
     const bool isPeeking = m_session.hasChosenViewpoint() && m_session.viewpoint().isEmpty();
     if (!isPeeking && !m_session.hasStops())
-        m_target->setCurrentIndex(std::max(0, m_target->findData(QString(ui::text::of(m_session.viewpoint())))));
+        m_target->setCurrentIndex(std::max(0, m_target->findData(QString(ui::text::id(m_session.viewpoint())))));
 }
 
 void TopBar::refresh()

@@ -4,6 +4,7 @@
 #include "ui/session/stepper.h"
 #include "ui/theme/plaintext.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QMainWindow>
 #include <QMessageBox>
@@ -166,6 +167,7 @@ void Document::install(Opening opening)
     close();
     m_isNewCluster = opening.isNewCluster;
     m_context.say({});
+    setNames(opening.names);
     m_keeper.open(std::move(opening.run));
     Activity* activity = opening.begin ? opening.begin() : nullptr;
     m_savedEdits = m_edits;
@@ -180,8 +182,17 @@ void Document::close()
     Q_EMIT replacing();
     std::exchange(m_activity, &m_freeRun)->end();
     m_keeper.close();
+    setNames({});
     m_savedEdits = m_edits;
     setFile({});
+}
+
+void Document::setNames(const ui::text::NodeNames& names)
+{
+    if (names == ui::text::names())
+        return;
+    ui::text::setNames(names);
+    QCoreApplication::postEvent(QCoreApplication::instance(), new QEvent(QEvent::LanguageChange));
 }
 
 void Document::setActivity(Activity* activity)

@@ -17,6 +17,7 @@ struct Opening {
     std::function<Activity*()> begin{}; // begins the activity on that run; none for a free run
     std::function<void()> then{};       // when the window has its new layout
     bool isNewCluster = false;          // The user has started it, and nothing has happened in it.
+    ui::text::NodeNames names{};
 };
 
 // Owns the user's work: the run with its branches, and the activity. It alone decides what is unsaved, asks before that
@@ -59,6 +60,9 @@ public:
     void close();
     // While this is on, replace() asks nothing. It saves unsaved work to a new file, and tells of that afterward.
     void setPresenting(bool isPresenting);
+
+    // Of the nodes. They belong to the document, and go with it. All words in the window are put anew.
+    void setNames(const ui::text::NodeNames& names);
 
     void noteEdit(); // The keeper's commands and changes to branches count by themselves.
     [[nodiscard]] bool hasUnsavedWork() const;

@@ -38,6 +38,7 @@ SavedRun Document::snapshot() const
     run.event = session.state().t == session.playhead() ? session.state().n : 0;
     run.rate = session.rate();
     run.stage = m_stage.name();
+    run.names = ui::text::names();
     m_activity->leaveOutTemporary(run);
     if (const QJsonObject state = m_activity->state(); !state.isEmpty())
         run.activity = QJsonDocument(state).toJson(QJsonDocument::Compact);
@@ -182,10 +183,11 @@ void Document::read(const QString& path, const Claim& copy)
                         (*resume)();
                     return resume ? activity : nullptr;
                 };
-                return Opening{{std::move(*run)}, begin, [=, this] {
-                                   m_stage.choose(saved.stage); // after its lesson has had its say
-                                   adoptFile(saved, problems.join(u' ').trimmed(), path, copy);
-                               }};
+                const auto then = [=, this] {
+                    m_stage.choose(saved.stage); // after its lesson has had its say
+                    adoptFile(saved, problems.join(u' ').trimmed(), path, copy);
+                };
+                return Opening{.run = {std::move(*run)}, .begin = begin, .then = then, .names = saved.names};
             });
 }
 

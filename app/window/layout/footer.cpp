@@ -24,7 +24,7 @@ bool Footer::eventFilter(QObject* /*watched*/, QEvent* event)
             continue;
         const int width = m_window.width();
         bar->resize(width, bar->hasHeightForWidth() ? bar->heightForWidth(width) : bar->sizeHint().height());
-        height = bar->height(); // A bar may have a fixed height.
+        height += bar->height(); // A bar may have a fixed height.
         bar->move(0, m_window.height() - height);
     }
     m_window.setContentsMargins(0, 0, 0, height);

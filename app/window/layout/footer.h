@@ -12,7 +12,7 @@ namespace app {
 // Lays a bar across the bottom of the window, below the panels and the play bar, so that none of those can move it.
 class Footer : public QObject {
 public:
-    // It places the one of `bars` that is a visible child of the window itself.
+    // It stacks those of `bars` that are visible children of the window itself, the first at the bottom.
     Footer(QWidget& window, std::vector<QWidget*> bars, QObject* parent);
 
 protected:

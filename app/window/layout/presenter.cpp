@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/layout/presenter.h"
 
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/comparison.h"
+#include "app/window/layout/ink.h"
+#include "app/window/layout/presenterline.h"
+#include "app/window/layout/stage.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/session/session.h"
 #include "ui/theme/absolute.h"
-#include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
 #include <QAbstractSpinBox>
@@ -11,10 +19,10 @@
 #include <QComboBox>
 #include <QDockWidget>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QMainWindow>
 #include <QScreen>
+#include <QTimer>
 #include <QWindow>
 
 #include <algorithm>
@@ -23,19 +31,41 @@ namespace app {
 
 namespace {
 
-constexpr int hintMs = 6'000;
 constexpr int resizedSoon = 150; // ms
 constexpr double larger = 1.5;             // than the type that the person has chosen …
 constexpr QSizeF slide(910, 560);         // … and growing with the screen, as if it showed a slide of this size
 
 } // namespace
 
-Presenter::Presenter(QMainWindow& window, ui::ThemeManager& themes, Parts parts)
-    : QObject(&window), m_window(window), m_themes(themes), m_parts(std::move(parts))
+Presenter::Presenter(const WindowContext& context, Parts parts)
+    : QObject(&context.window), m_context(context), m_window(context.window), m_parts(std::move(parts)), m_ink(new Ink(context))
 {
-    m_hintTimer.setSingleShot(true);
-    m_hintTimer.setInterval(hintMs);
-    connect(&m_hintTimer, &QTimer::timeout, this, [this] { delete m_hint; });
+    declareActions();
+    m_line = new PresenterLine(context);
+}
+
+void Presenter::declareActions()
+{
+    ActionBuilder(m_context.actions, QStringLiteral("view"), "view.presenter", "presentation")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Presenter mode"),
+               QT_TRANSLATE_NOOP("app::actions", "Shows the cluster, logs and caption full screen in large type. Works with a presentation remote; Esc exits."))
+        .keys({QKeySequence(Qt::Key_F5)})
+        .checkedIf([this] { return m_isOn; })
+        .does([this] { toggle(); });
+    const auto addTool = [this](ActionBuilder action, Ink::Tool tool) {
+        action.hiddenInMenus() // They are hidden in presenter mode.
+            .unless([this] { return m_isOn ? std::nullopt : std::optional(tr("Start presenter mode first.")); })
+            .checkedIf([this, tool] { return m_ink->tool() == tool; })
+            .does([this, tool] { m_ink->setTool(m_ink->tool() == tool ? Ink::Tool::None : tool); });
+    };
+    addTool(ActionBuilder(m_context.actions, QStringLiteral("view"), "view.pen", "pen")
+                .words(QT_TRANSLATE_NOOP("app::actions", "Pen"), QT_TRANSLATE_NOOP("app::actions", "Draws over any view. The ink goes when the picture moves on."))
+                .keys({QKeySequence(Qt::Key_F7)}),
+            Ink::Tool::Pen);
+    addTool(ActionBuilder(m_context.actions, QStringLiteral("view"), "view.spotlight", "focus-centered")
+                .words(QT_TRANSLATE_NOOP("app::actions", "Spotlight"), QT_TRANSLATE_NOOP("app::actions", "Dims everything but a circle around the pointer."))
+                .keys({QKeySequence(Qt::Key_F8)}),
+            Ink::Tool::Spotlight);
 }
 
 bool Presenter::isBlack() const
@@ -50,7 +80,7 @@ void Presenter::enter()
     m_isOn = true;
     m_windowState = m_window.windowState();
     m_place = m_window.geometry();
-    m_fontScale = m_themes.fontScale();
+    m_fontScale = m_context.themes.fontScale();
     m_focus = m_window.focusWidget();
     Q_EMIT entering();
     for (QWidget* caption : m_parts.captions) {
@@ -61,13 +91,9 @@ void Presenter::enter()
     showPanels();
     scaleType(m_window.screen()->size());
     m_window.setWindowState(m_windowState | Qt::WindowFullScreen);
-    m_hint = new QLabel(tr("→  Next\n←  Back\nB  Blank screen\nEsc  Exit"), &m_window);
-    m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
-    m_hint->setMargin(m_themes.theme().pixels(ui::SizeRole::Gap));
-    ui::setKind(m_hint, "popover");
-    m_hint->show();
-    m_hintTimer.start();
-    place();
+    m_context.picture.setPresenting(true);
+    m_line->showKeys();
+    m_line->show();
     qApp->installEventFilter(this);
     Q_EMIT changed();
 }
@@ -77,8 +103,8 @@ void Presenter::scaleType(QSize screen)
 {
     const double forScreen = std::min(screen.width() / slide.width(), screen.height() / slide.height());
     const double scale = std::clamp(std::max(m_fontScale * larger, forScreen), m_fontScale, ui::ThemeManager::largestFontScale);
-    if (!qFuzzyCompare(scale, m_themes.fontScale()))
-        m_themes.setFontScale(scale);
+    if (!qFuzzyCompare(scale, m_context.themes.fontScale()))
+        m_context.themes.setFontScale(scale);
 }
 
 void Presenter::setPanels(std::vector<QDockWidget*> panels)
@@ -111,10 +137,12 @@ void Presenter::leave()
         return;
     m_isOn = false;
     qApp->removeEventFilter(this);
-    m_hintTimer.stop();
-    delete m_hint;
+    m_context.picture.setPresenting(false);
+    m_line->hide();
+    m_ink->erase();
+    m_ink->setTool(Ink::Tool::None);
     setBlack(false);
-    m_themes.setFontScale(m_fontScale);
+    m_context.themes.setFontScale(m_fontScale);
     for (QWidget* caption : m_parts.captions) {
         const bool isShown = !caption->isHidden();
         m_parts.home->addWidget(caption);
@@ -124,7 +152,7 @@ void Presenter::leave()
     if (!m_window.isFullScreen() && !m_window.isMaximized())
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
     Q_EMIT changed();
-    (m_focus && m_focus->isVisible() ? m_focus.data() : m_parts.middle())->setFocus();
+    (m_focus && m_focus->isVisible() ? m_focus.data() : &m_context.stage.middle())->setFocus();
 }
 
 void Presenter::setBlack(bool black)
@@ -144,10 +172,10 @@ void Presenter::setBlack(bool black)
     m_black->setAutoFillBackground(true);
     m_black->setCursor(Qt::BlankCursor);
     m_black->setAccessibleName(tr("The screen is blank. Press B to continue."));
-    place();
+    m_black->setGeometry(m_window.rect());
     m_black->show();
-    if (m_parts.blanked)
-        m_parts.blanked();
+    if (m_context.session.isOnWay())
+        m_context.session.pause();
 }
 
 void Presenter::giveRoom()
@@ -156,7 +184,7 @@ void Presenter::giveRoom()
         return;
     // The picture is round and the screen is wide, so the logs cost it least at its side.
     const int title = 2 * m_window.fontMetrics().height();
-    const QSize logs = m_parts.logsRoom() + QSize(m_themes.theme().pixels(ui::SizeRole::Gap), title);
+    const QSize logs = m_parts.logsRoom() + QSize(m_context.themes.theme().pixels(ui::SizeRole::Gap), title);
     QList<QDockWidget*> beside;
     int width = 0;
     for (QDockWidget* dock : m_parts.stays) {
@@ -179,21 +207,6 @@ void Presenter::giveRoom()
     m_window.resizeDocks(beside, heights, Qt::Vertical);
 }
 
-void Presenter::place()
-{
-    if (m_hint) {
-        m_hint->adjustSize();
-        const int gap = m_themes.theme().pixels(ui::SizeRole::Gap);
-        const QPoint corner = m_parts.middle()->mapTo(&m_window, m_parts.middle()->rect().bottomRight()); // where nothing else stands
-        m_hint->move(corner.x() - m_hint->width() - gap, std::max(0, corner.y() - m_hint->height() - gap));
-        m_hint->raise();
-    }
-    if (m_black) {
-        m_black->setGeometry(m_window.rect());
-        m_black->raise();
-    }
-}
-
 // ------------------------------------------------------------ keys
 
 // Clickers send Page up and down, or arrows, and a full stop or B for black.
@@ -203,12 +216,14 @@ Presenter::Deed Presenter::deedOf(const QKeyEvent& event)
         return Deed::None;
     switch (event.key()) {
     case Qt::Key_PageDown:
+    case Qt::Key_Down:
     case Qt::Key_Right: return Deed::Next;
     case Qt::Key_PageUp:
+    case Qt::Key_Up:
     case Qt::Key_Left: return Deed::Back;
     case Qt::Key_B:
     case Qt::Key_Period: return Deed::Black;
-    case Qt::Key_Escape: return Deed::Leave;
+    case Qt::Key_Escape: return QGuiApplication::mouseButtons() == Qt::NoButton ? Deed::Escape : Deed::None; // It cancels a drag.
     default: return Deed::None;
     }
 }
@@ -227,26 +242,44 @@ bool Presenter::listens(const QObject* watched) const
 
 void Presenter::perform(Deed deed)
 {
-    delete m_hint;
-    if (isBlack()) { // any key shows the picture first
-        setBlack(false);
-        if (deed != Deed::Leave)
-            return;
-    }
+    if (isBlack()) // any key shows the picture first
+        return setBlack(false);
     switch (deed) {
     case Deed::Next: m_parts.next(); return;
     case Deed::Back: m_parts.back(); return;
     case Deed::Black: setBlack(true); return;
-    case Deed::Leave: leave(); return;
+    case Deed::Escape: endInnermost(); return;
     case Deed::None: return;
+    }
+}
+
+// An experiment is not among these, because some clickers send Esc.
+void Presenter::endInnermost()
+{
+    ui::Session& session = m_context.session;
+    const auto isOpenedByHand = [this](QDockWidget* dock) { return !dock->isHidden() && !std::ranges::contains(m_parts.stays, dock); };
+    if (m_ink->tool() != Ink::Tool::None || m_ink->hasStrokes()) {
+        m_ink->erase();
+        m_ink->setTool(Ink::Tool::None);
+    } else if (std::ranges::any_of(m_window.findChildren<QDockWidget*>(Qt::FindDirectChildrenOnly), isOpenedByHand)) {
+        m_context.stage.middle().setFocus();
+        showPanels();
+    } else if (session.hasChosenViewpoint()) {
+        session.seeAs({});
+    } else if (session.selected() != ui::Subject()) {
+        session.select({});
+    } else if (m_context.comparison.isOn()) {
+        m_context.comparison.end();
+    } else {
+        leave();
     }
 }
 
 bool Presenter::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_parts.middle()))
-        QTimer::singleShot(0, this, &Presenter::place);
     if (event->type() == QEvent::Resize && watched == &m_window) { // as on the way to a projector
+        if (m_black)
+            m_black->setGeometry(m_window.rect());
         QTimer::singleShot(0, this, [this] {
             if (m_isOn)
                 scaleType(m_window.size());
@@ -264,7 +297,7 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event)
     if (deed == Deed::None || !listens(watched))
         return QObject::eventFilter(watched, event);
     event->accept(); // no shortcut of the window
-    const bool holds = key->isAutoRepeat() && (deed == Deed::Black || deed == Deed::Leave);
+    const bool holds = key->isAutoRepeat() && (deed == Deed::Black || deed == Deed::Escape);
     if (event->type() == QEvent::KeyPress && !holds)
         perform(deed);
     return true;

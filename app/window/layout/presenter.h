@@ -4,7 +4,6 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QPointer>
 #include <QRect>
-#include <QTimer>
 
 #include <functional>
 #include <vector>
@@ -12,15 +11,14 @@
 class QBoxLayout;
 class QDockWidget;
 class QKeyEvent;
-class QLabel;
 class QMainWindow;
 class QWidget;
 
-namespace ui {
-class ThemeManager;
-}
-
 namespace app {
+
+class Ink;
+class PresenterLine;
+struct WindowContext;
 
 // Before a class: the whole screen, large type, nothing but what is to be seen, and the keys of a clicker. Workspaces hides
 // the bars meanwhile, and brings the panels back afterward.
@@ -30,16 +28,14 @@ class Presenter : public QObject {
 public:
     struct Parts {
         std::vector<QDockWidget*> stays; // those that are seen
-        std::function<QWidget*()> middle; // the view on the stage, in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
         std::vector<QWidget*> captions{}; // They become children of the window, which the Footer places.
         QBoxLayout* home = nullptr;       // where they are otherwise
         QDockWidget* logs = nullptr;
         std::function<QSize()> logsRoom{}; // what their rows and columns need
-        std::function<void()> blanked{};
     };
 
-    Presenter(QMainWindow& window, ui::ThemeManager& themes, Parts parts);
+    Presenter(const WindowContext& context, Parts parts);
 
     bool isOn() const { return m_isOn; }
     bool isBlack() const;
@@ -48,6 +44,8 @@ public:
     void toggle() { m_isOn ? leave() : enter(); }
     void setPanels(std::vector<QDockWidget*> panels); // replaces Parts::stays
     void setBlack(bool black); // as if the projector were off
+    Ink& ink() const { return *m_ink; }
+    PresenterLine& line() const { return *m_line; }
 
 Q_SIGNALS:
     void entering(); // isOn() is true, but the window is still as it was
@@ -57,21 +55,22 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Deed { None, Next, Back, Black, Leave };
+    enum class Deed { None, Next, Back, Black, Escape };
     static Deed deedOf(const QKeyEvent& event);
     bool listens(const QObject* watched) const; // else the key means something else: in a line, in a dialog
     void perform(Deed deed);
+    void declareActions();
+    void endInnermost();
     void showPanels();
     void giveRoom(); // to the panels that stay: large type needs more of it
-    void place();
     void scaleType(QSize screen);
 
+    const WindowContext& m_context;
     QMainWindow& m_window;
-    ui::ThemeManager& m_themes;
     Parts m_parts;
     QPointer<QWidget> m_black;
-    QPointer<QLabel> m_hint; // the keys, for a moment
-    QTimer m_hintTimer;
+    Ink* m_ink;
+    PresenterLine* m_line = nullptr;
     QRect m_place;
     Qt::WindowStates m_windowState;
     double m_fontScale = 1;

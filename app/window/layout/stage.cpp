@@ -45,11 +45,6 @@ constexpr std::array stageViews{
 };
 static_assert(stageViews.size() == stageNames.size());
 
-QString actionOf(Stage::View view)
-{
-    return QStringLiteral("view.stage.") + Stage::nameOf(view);
-}
-
 } // namespace
 
 // It passes the keyboard's focus on to its view, and keeps it while See as covers that view.
@@ -176,6 +171,11 @@ Stage::View Stage::named(const QString& name)
 {
     const auto* found = std::ranges::find(stageNames, name.toStdString());
     return found != stageNames.end() ? static_cast<View>(found - stageNames.begin()) : View::Cluster;
+}
+
+QString Stage::actionOf(View view)
+{
+    return QStringLiteral("view.stage.") + nameOf(view);
 }
 
 QString Stage::panelOf(View view)

@@ -43,6 +43,7 @@ public:
 
     [[nodiscard]] static QString nameOf(View view);       // in lessons, saved runs and links
     [[nodiscard]] static View named(const QString& name); // the cluster, if the name is unknown
+    [[nodiscard]] static QString actionOf(View view);     // the id of the action that chooses it
     [[nodiscard]] static QString panelOf(View view);      // its id; empty for the cluster
 
     [[nodiscard]] View shown() const { return m_shown; }

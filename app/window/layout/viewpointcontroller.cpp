@@ -105,7 +105,6 @@ ViewpointController::ViewpointController(const WindowContext& context, QWidget& 
     connect(&session, &ui::Session::viewpointChanged, this, &ViewpointController::listenWhileChosen);
 }
 
-// The latest filter sees a key first. So Esc ends this view or presenter mode, whichever began later.
 void ViewpointController::listenWhileChosen()
 {
     const bool listens = m_context.session.hasChosenViewpoint();

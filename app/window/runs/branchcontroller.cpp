@@ -102,7 +102,10 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     pauseForFork();
     make(Forker::madeBy(plan), Deed::Fork,
          [=, this, n = plan.n, isForCommand = !commands.empty()](Forked forked) {
+             const ui::Subject selected = m_session.selected();
              const BranchId id = m_keeper.adopt(std::move(forked.lab), std::move(forked.history), pace);
+             if (std::holds_alternative<ui::NodeRef>(selected)) // The next key is for the same node.
+                 m_session.select(selected);
              if (isForCommand)
                  m_keeper.setCommandedAt(id, n, playhead);
              for (const std::vector<cluster::Command>& action : *toDo)

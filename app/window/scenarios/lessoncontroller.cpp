@@ -4,8 +4,10 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/footer.h"
+#include "app/window/layout/ink.h"
 #include "app/window/layout/panels.h"
 #include "app/window/layout/presenter.h"
+#include "app/window/layout/presenterline.h"
 #include "app/window/layout/stage.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/harmcheck.h"
@@ -99,7 +101,11 @@ LessonController::LessonController(const WindowContext& context)
             &LessonController::toolbarChanged);
     connect(m_lesson, &LessonPlayer::leadChanged, this, &LessonController::toolbarChanged);
     connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
+    connect(m_exercise, &ExercisePlayer::helpChanged, this, &LessonController::toolbarChanged);
     connect(this, &LessonController::changed, this, &LessonController::toolbarChanged);
+    connect(this, &LessonController::toolbarChanged, this, &LessonController::choicesChanged);
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::choicesChanged, this,
+            &LessonController::choicesChanged);
     connect(m_quiz, &QuizPlayer::changed, this, &LessonController::showBars);
     connect(m_quiz, &QuizPlayer::changed, this, &LessonController::toolbarChanged);
     connect(m_quiz, &QuizPlayer::continueWanted, this, [this] {
@@ -116,9 +122,11 @@ LessonController::LessonController(const WindowContext& context)
         play(run, {}, Entry::AtParting);
     });
     connect(harm, &HarmCheck::lessonWanted, this, [this](raft::Rule rule) { openLesson(rule, true); });
-    new Footer(context.window,
-               {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()}, this);
     makePresenter();
+    new Footer(context.window,
+               {&m_presenter->line(), &m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(),
+                &m_quiz->panel()},
+               this);
     declarePlayingActions();
     declareAuthoringActions();
 }
@@ -164,20 +172,19 @@ void LessonController::makePresenter()
     parts.stays = {m_context.panels.dock(QStringLiteral("time"))};
     parts.logs = m_context.panels.dock(QStringLiteral("logs"));
     parts.logsRoom = [this] { return m_logs.room(m_context.themes.theme()).toSize(); };
-    parts.middle = [this] { return &m_context.stage.middle(); };
     parts.next = [this] {
         m_lesson->teller().isOn() || m_quiz->isShown() ? next() : m_context.session.stepForward();
     };
     parts.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
-    parts.blanked = [this] {
-        if (m_context.session.isOnWay())
-            m_context.session.pause();
-    };
     parts.captions = {&m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
     parts.home = &m_context.task;
-    m_presenter = new Presenter(m_context.window, m_context.themes, std::move(parts));
+    m_presenter = new Presenter(m_context, std::move(parts));
+    connect(&m_lesson->teller(), &StoryTeller::moved, this, [this, caption = -1]() mutable {
+        if (const int now = m_lesson->teller().position().caption; std::exchange(caption, now) != now)
+            m_presenter->ink().erase(); // Two captions may have the same instant.
+    });
     connect(m_presenter, &Presenter::changed, this, [this] {
-        m_lesson->panel().setPresenting(isPresenting());
+        m_lesson->setPresenting(isPresenting());
         m_quiz->panel().setPresenting(isPresenting());
         showBars();
         if (isPresenting()) {
@@ -274,6 +281,13 @@ void LessonController::declarePlayingActions()
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Left)})
         .unless(needsLesson)
         .does([this] { m_lesson->previous(); });
+    menu.action("scenario.return", "arrow-back-up")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Back to the lesson"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Leaves your experiment, and returns to the caption where it began."))
+        .keys({QKeySequence(Qt::Key_F4)})
+        .unless(needsLesson)
+        .does([this] { m_lesson->backToLesson(); });
     menu.action("scenario.pauses", "hand-stop")
         .words(QT_TRANSLATE_NOOP("app::actions", "Pause at each caption"))
         .checkedIf([this] { return m_lesson->teller().stopsAtCaptions(); })
@@ -303,14 +317,6 @@ void LessonController::declarePlayingActions()
                QT_TRANSLATE_NOOP("app::actions", "Closes the captions and keeps the cluster."))
         .unless([this, needsLesson] { return isOn() ? std::nullopt : needsLesson(); })
         .does([this] { close(); });
-    ActionBuilder(m_context.actions, QStringLiteral("view"), "view.presenter", "presentation")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Presenter mode"),
-               QT_TRANSLATE_NOOP("app::actions",
-                                 "Shows the cluster, logs and caption full screen in large type. Works with "
-                                 "a presentation remote; Esc exits."))
-        .keys({QKeySequence(Qt::Key_F5)})
-        .checkedIf([this] { return isPresenting(); })
-        .does([this] { m_presenter->toggle(); });
 }
 
 // ------------------------------------------------------------ the window
@@ -379,7 +385,20 @@ bool LessonController::hasOpenQuestion() const
 
 bool LessonController::withholdsAnswer() const
 {
-    return hasOpenQuestion() || (m_lesson->teller().isOn() && m_lesson->panel().withholdsAnswer());
+    return hasOpenQuestion() || (m_lesson->teller().isOn() && m_lesson->panel().withholdsAnswer())
+        || m_exercise->withholdsAnswers();
+}
+
+bool LessonController::withholdsWhy() const
+{
+    return m_exercise->withholdsWhy();
+}
+
+ui::Choices LessonController::choices() const
+{
+    if (m_exercise->isOn())
+        return m_exercise->panel().choices();
+    return m_lesson->teller().isOn() ? m_lesson->panel().choices() : ui::Choices();
 }
 
 ui::scenarios::StoryPanel& LessonController::bar() const
@@ -399,6 +418,10 @@ void LessonController::next()
 ExerciseCommands* LessonController::exerciseCommands() const
 {
     return m_exercise->isShown() ? &m_exercise->commands() : nullptr;
+}
+const raft::scenario::ScenarioPlayer* LessonController::lessonPlayer() const
+{
+    return m_lesson->teller().player();
 }
 Footage LessonController::footage() const
 {
@@ -438,6 +461,7 @@ void LessonController::showBars()
     if (!narratesInBar && m_context.belowPicture.indexOf(&m_context.headline) < 0)
         m_context.belowPicture.addWidget(&m_context.headline);
     m_lesson->panel().setEnabled(!m_quiz->isShown());
+    m_presenter->line().setOffScript(isExperimenting);
     const std::array<std::pair<QWidget*, bool>, 5> bars{{{&m_context.headline, narrates},
                                                          {&m_lesson->panel(), tellsLesson && !asksClass},
                                                          {&m_exercise->panel(), m_exercise->isOn() && !asks},

@@ -18,8 +18,12 @@ namespace raft::course {
 struct Lesson;
 } // namespace raft::course
 namespace raft::scenario {
+class ScenarioPlayer;
 struct Scenario;
 } // namespace raft::scenario
+namespace ui {
+struct Choices;
+} // namespace ui
 namespace ui::scenarios {
 class StoryPanel;
 } // namespace ui::scenarios
@@ -56,14 +60,17 @@ public:
     // Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
     bool tellAttempt();
 
-    const raft::scenario::Scenario* playing() const; // null if no lesson or exercise is on
+    const raft::scenario::Scenario* playing() const;            // null if no lesson or exercise is on
+    const raft::scenario::ScenarioPlayer* lessonPlayer() const; // null if no lesson is on
     bool isOn() const;
     bool isPresenting() const;
     bool lessonLeads() const;                   // The student has not taken over.
     bool isGuided() const;                      // a part of the Introduction
     bool keepsToKnownWords() const;             // on the path: no seed, no rule set and no link to Why
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
-    bool withholdsAnswer() const;               // also on the way to a question
+    bool withholdsAnswer() const;               // also on the way to a question, and in an exercise
+    bool withholdsWhy() const;                  // in an exercise, for its questions or its goal
+    ui::Choices choices() const;                // the nodes and entries that answer a question
     bool isAsking() const;                      // Ask me is on.
     ExerciseCommands* exerciseCommands() const; // for the toolbar; null unless an attempt is shown
     Footage footage() const; // the run in the window, with what its lesson or exercise adds to a film
@@ -75,9 +82,10 @@ public:
     ui::scenarios::StoryPanel& bar() const; // of a lesson
 
 Q_SIGNALS:
-    void viewChanged();        // that the lesson wants beside the picture
-    void changed();            // isOn() or isPresenting()
-    void toolbarChanged();     // anything about questions, exerciseCommands(), lessonLeads() or isGuided()
+    void viewChanged();    // that the lesson wants beside the picture
+    void changed();        // isOn() or isPresenting()
+    void toolbarChanged(); // anything about questions, exerciseCommands(), lessonLeads() or isGuided()
+    void choicesChanged();
     void introductionClosed(); // Another cluster should replace it, because its own is of no further use.
 
 private:

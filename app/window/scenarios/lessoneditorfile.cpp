@@ -88,7 +88,9 @@ raft::Result<BackgroundWork::Finish> LessonEditor::prepareToResume(
 
 raft::scenario::Scenario LessonEditor::built() const
 {
-    return m_draft.build(m_lab->options(), m_lab->schedule(), *m_lab->trace());
+    raft::scenario::Scenario lesson = m_draft.build(m_lab->options(), m_lab->schedule(), *m_lab->trace());
+    lesson.names = ui::text::names();
+    return lesson;
 }
 
 std::optional<raft::scenario::Scenario> LessonEditor::lesson()

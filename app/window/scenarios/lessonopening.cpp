@@ -60,10 +60,11 @@ Opening openingOfExercise(const WindowContext& context, ExercisePlayer* player,
                           const raft::course::Assignment& assignment, std::unique_ptr<raft::cluster::Lab> lab,
                           ExercisePlayer::Purpose purpose, const raft::course::Answers& answers)
 {
-    return {{std::move(lab)}, [=, &context] {
-                player->begin(assignment, context.keeper.branches().current(), purpose, answers);
-                return player;
-            }};
+    const auto begin = [=, &context] {
+        player->begin(assignment, context.keeper.branches().current(), purpose, answers);
+        return player;
+    };
+    return {.run = {std::move(lab)}, .begin = begin, .names = assignment.scenario.names};
 }
 
 } // namespace
@@ -173,11 +174,15 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
         variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString();
     const std::size_t question =
         entry == Entry::AtQuestion ? *scenario.stepThatPlays(m_lesson->teller().player()->variant()) : 0;
+    // The user's names last through all variants of a lesson.
+    const bool isSameLesson = playing() != nullptr && playing()->title == scenario.title;
+    const ui::text::NodeNames names = isSameLesson ? ui::text::names() : scenario.names;
     prepare(
         title,
         entry == Entry::Preview
             || (m_editor->isOn() && (entry == Entry::AtQuestion || scenario.stepThatPlays(chosen))),
-        [this, scenario, chosen, entry, question](const BackgroundWork::Progress& progress) -> Prepared {
+        [this, scenario, chosen, entry, question,
+         names](const BackgroundWork::Progress& progress) -> Prepared {
             auto made = raft::scenario::ScenarioPlayer::prepare(scenario, chosen, progress);
             if (!made)
                 return made.error();
@@ -202,7 +207,10 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
                     if (entry == Entry::AtEnd)
                         m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
                     return m_lesson;
-                }};
+                },
+                {},
+                false,
+                names};
         });
 }
 

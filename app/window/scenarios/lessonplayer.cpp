@@ -41,10 +41,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(&context.session, &ui::Session::transportChanged, this, &LessonPlayer::showStep);
     connect(&context.session, &ui::Session::viewpointChanged, this, &LessonPlayer::showStep);
     connect(m_panel, &StoryPanel::takeOverWanted, this, [this] { setLead(Lead::Student); });
-    connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] {
-        resume(0);
-        setLead(Lead::Lesson);
-    });
+    connect(m_panel, &StoryPanel::backToStoryWanted, this, &LessonPlayer::backToLesson);
     // The lesson moves the clock too, so only the action tells that the student did it.
     connect(&context.actions, &ui::ActionRegistry::triggered, this, [this](const QString& id) {
         if (id.startsWith(u"run."))
@@ -305,9 +302,31 @@ bool LessonPlayer::returnTo(ui::branches::BranchId branch)
     return returns;
 }
 
+void LessonPlayer::backToLesson()
+{
+    if (m_isPresenting) { // The class must see the caption's own picture again.
+        m_context.comparison.end();
+        m_context.session.select({});
+        m_context.session.seeAs(m_choice.first);
+        m_context.say({});
+    }
+    resume(0);
+    setLead(Lead::Lesson);
+    if (m_isPresenting)
+        Q_EMIT stageChanged();
+}
+
+void LessonPlayer::setPresenting(bool isPresenting)
+{
+    m_isPresenting = isPresenting;
+    m_panel->setPresenting(isPresenting);
+}
+
 void LessonPlayer::next()
 {
     const StoryTeller::Position position = m_teller.position();
+    if (position.place != StoryPanel::Place::Story && m_isPresenting)
+        return m_context.session.stepForward();
     if (position.place != StoryPanel::Place::Story) {
         resume(1);
         return setLead(Lead::Lesson);
@@ -346,10 +365,8 @@ void LessonPlayer::showStep()
 void LessonPlayer::previous()
 {
     const StoryTeller::Position position = m_teller.position();
-    if (position.place != StoryPanel::Place::Story) {
-        resume(0);
-        return setLead(Lead::Lesson);
-    }
+    if (position.place != StoryPanel::Place::Story)
+        return m_isPresenting ? m_context.session.stepBack() : backToLesson();
     setLead(Lead::Lesson);
     const std::uint64_t before = m_context.session.state().n;
     m_teller.previous();

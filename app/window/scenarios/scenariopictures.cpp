@@ -207,6 +207,7 @@ void ScenarioPictures::find(const Key& key)
 
 QImage ScenarioPictures::draw(const Scene& scene, QSize pixels) const
 {
+    const ui::text::ScopedNames ids({}); // The names in the window belong to another cluster.
     const ui::Theme theme(m_themes.theme().kind());
     const bool isCard = pixels.width() <= mostOfACard * m_themes.theme().scaled(qApp->devicePixelRatio());
     const double scale = pixels.width() / (isCard ? cardWidth : posterWidth);

@@ -64,7 +64,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
         if (advice.node.isEmpty())
             m_actions.trigger(advice.action);
         else
-            m_actions.trigger(advice.action, QString(ui::text::of(advice.node)));
+            m_actions.trigger(advice.action, QString(ui::text::id(advice.node)));
     });
     connect(m_introduction, &QPushButton::clicked, this,
             [this] { m_actions.trigger(QStringLiteral("lessons.introduction")); });

@@ -104,7 +104,7 @@ private:
     }
     static Text goOn() { return tr("go on"); }
     [[nodiscard]] Text role() const { return tr("its role is %1").arg(Narrator::role(m_node.role)); }
-    [[nodiscard]] Text ofSender(const char* name) const { return Text("%1[%2]").arg(name, m_from.view()); }
+    [[nodiscard]] Text ofSender(const char* name) const { return Text("%1[%2]").arg(name, text::of(m_from)); }
     [[nodiscard]] Text endOfLog() const
     {
         return tr("the log ends at index %1").arg(text::of(m_node.log.lastIndex()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/names.h"
 #include "raftcore/consensus/types.h"
 #include "raftcore/text/text.h"
 
@@ -16,7 +17,8 @@ namespace ui::text {
 
 // How ids, numbers, durations and data are written everywhere in the program.
 
-inline Text of(const raft::NodeId& node) { return Text(node.view()); }
+inline Text of(const raft::NodeId& node) { return nameOf(node); }      // for people
+inline Text id(const raft::NodeId& node) { return Text(node.view()); } // for commands and files
 inline Text of(raft::Term term) { return Text::number(term.value()); }
 inline Text of(raft::Index index) { return Text::number(index.value()); }
 inline Text of(std::uint64_t number) { return Text::grouped(number); }

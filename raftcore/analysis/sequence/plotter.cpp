@@ -81,8 +81,9 @@ Plotter::Plotter(const View& view, std::span<const NodeId> hidden, std::vector<E
     for (const index::NodeLife& node : view.run.timeline().nodes()) {
         const bool isShown = std::ranges::count(hidden, node.id) == 0;
         if (isShown) {
-            m_lanes.push_back({m_laneOfRow.size(),
-                               measured(view, text::plain(node.id.view(), maxNameChars), Type::Strong)});
+            m_lanes.push_back(
+                {m_laneOfRow.size(),
+                 measured(view, text::plain(text::nameOf(node.id), maxNameChars), Type::Strong)});
         }
         m_laneOfRow.push_back(isShown ? std::optional(m_lanes.size() - 1) : std::nullopt);
     }

@@ -110,7 +110,7 @@ Text sentenceOf(const Claim& claim, const Evidence& evidence)
     const Text sentence = std::apply([&form](const auto&... each) { return form.arg(each...); }, words);
     // Another program's node may be called "n1".
     const auto opensSentence = [&](const NodeState& node) {
-        return sentence.toStdString().starts_with(node.id.view());
+        return sentence.toStdString().starts_with(text::nameOf(node.id));
     };
     return claim.first<raft::index::Cost>() != nullptr
             || std::ranges::any_of(evidence.state.nodes, opensSentence)

@@ -245,11 +245,11 @@ namespace {
 // 12 of "S12"; 0 of a name that is no number of ours.
 std::size_t numberOf(const NodeId& id)
 {
-    const std::string_view name = id.view();
+    const std::string name = text::nameOf(id);
     std::size_t number = 0;
     if (!name.empty())
         std::from_chars(name.data() + 1, name.data() + name.size(), number);
-    return number > 0 && NodeId::numbered(number) == id ? number : 0;
+    return number > 0 && NodeId::numbered(number).view() == name ? number : 0;
 }
 
 } // namespace

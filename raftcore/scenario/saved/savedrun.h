@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/names.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/file.h"
 
@@ -47,6 +48,7 @@ struct SavedRun {
     QByteArray
         activity; // The window's JSON object about a lesson or the like, or empty. It comes back byte for byte.
     QString remark; // The reader says here what was damaged or left out. It is empty for a whole file.
+    ui::text::NodeNames names;
 };
 
 // It gets 0 … 1, and cancels the work by returning false.

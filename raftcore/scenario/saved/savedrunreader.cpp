@@ -196,6 +196,11 @@ private:
         run.event = countIn(about, "event");
         run.rate = about.value(u"rate").toDouble(1);
         run.stage = about.value(u"stage").toString();
+        const QJsonObject names = about.value(u"names").toObject();
+        for (const QString& node : names.keys())
+            run.names.emplace(NodeId(node.toStdString()), names.value(node).toString().toStdString());
+        if (!ui::text::problemWithNames(run.names).isEmpty()) // No release writes such names.
+            run.names.clear();
         run.file = about.value(u"file").toString();
         run.activity = about.value(u"activity").toString().toUtf8();
         if (!endPart() || run.shown == 0 || run.shown > count || run.compared > count)

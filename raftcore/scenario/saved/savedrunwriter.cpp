@@ -109,6 +109,11 @@ public:
                         {QStringLiteral("rate"), m_run.rate}};
         if (!m_run.stage.isEmpty())
             run.insert(u"stage", m_run.stage);
+        QJsonObject names;
+        for (const auto& [node, name] : m_run.names)
+            names.insert(QString::fromStdString(node.toString()), QString::fromStdString(name));
+        if (!names.isEmpty())
+            run.insert(u"names", names);
         if (!m_run.file.isEmpty())
             run.insert(u"file", m_run.file);
         if (!m_run.activity.isEmpty())

@@ -81,7 +81,7 @@ Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state,
     }
     const std::optional<harm::RefusedStep> refused = harm::refusedStepOf(game, state);
     const Value mark =
-        refused ? Value::object({{"node", ui::text::of(refused->node)}, {"label", refused->label}}) : Value();
+        refused ? Value::object({{"node", refused->node.view()}, {"label", refused->label}}) : Value();
     return Value::object({{"offers", nodes},
                           {"mark", mark},
                           {"moves", game.turns().size()},

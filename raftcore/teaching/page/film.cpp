@@ -315,7 +315,7 @@ private:
                 continue;
             TextList names;
             for (const NodeId& node : stop->second)
-                names.push_back(ui::text::of(node));
+                names.push_back(ui::text::id(node));
             Row row{textOf(Text::join(names, ","))};
             addLabels(Focus{Focus::Source::Sentence, stop->second}, row);
             m_captions.add(frame(), row);
@@ -368,7 +368,8 @@ private:
         Values nodes;
         for (const NodeState& node : m_state.nodes) {
             NodeTracks& tracks = m_nodes[node.id];
-            nodes.push_back(Value::object({{"name", ui::text::of(node.id)},
+            nodes.push_back(Value::object({{"name", node.id.view()},
+                                           {"label", ui::text::of(node.id)},
                                            {"state", tracks.state.take()},
                                            {"facts", tracks.facts.take()},
                                            {"timer", tracks.timer.take()},

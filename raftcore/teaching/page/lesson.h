@@ -14,6 +14,7 @@ struct StagedLesson {
     std::unique_ptr<course::Assignment> assignment{};
     Value story{};                   // the texts and captions, as resources/page/film.js describes them
     std::vector<std::string> goal{}; // the words of its parts
+    ui::text::NodeNames names{};
 
     [[nodiscard]] Stops stops() const;
 };

@@ -155,7 +155,7 @@ Value seatsValue(const ui::scene::Seats& seats, std::int64_t candidate)
     for (const ui::scene::SeatRow& row : seats.rows) {
         Values taken;
         for (const NodeId& voter : row.taken)
-            taken.emplace_back(voter.view());
+            taken.emplace_back(ui::text::of(voter));
         rows.push_back(Value::object(
             {{"title", row.title}, {"needed", row.needed}, {"taken", taken}, {"count", row.count}}));
     }

@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: MIT
-"""The pictures of guide-teach.md. The page also needs Chromium, and a Python that has Debian's python3-selenium."""
+"""The pictures of guide-teach.md.
 
+The handout also needs pdftoppm. The page needs Chromium, and a Python that has Debian's python3-selenium.
+"""
+
+import math
 import os
 import shutil
 
@@ -13,11 +17,35 @@ EDITOR = (0, 79, 1280, 634)  # the cluster and the editor beside it
 
 def scene_teach_lecture(studio):
     studio.desktop.environment["RAFTARIUM_REDUCED_MOTION"] = "1"  # Next then jumps.
-    studio.start("--scenario", "stale-leader")
-    studio.key("F5", "Right")
+    studio.start("--scenario", "figure-8")
+    studio.key("F5")
+    studio.click(534, 452, 3)  # S3
+    studio.take("teach-menu")
+    studio.key("Down", "Down", "Return")  # Start an election on S3
+    studio.key(*["Next"] * 13)
+    studio.take("teach-experiment")
+    studio.key("F4", "Next", "Next", "F7")
+    ring = [(1050 + 90 * math.cos(i / 10), 195 + 150 * math.sin(i / 10)) for i in range(66)]
+    studio.desktop.do("mousemove", *map(round, ring[0]), "mousedown", 1)
+    for point in ring:
+        studio.desktop.do("mousemove", *map(round, point))
+    studio.desktop.do("mouseup", 1, "mousemove", 600, 745)
     studio.take("teach-question")
-    studio.key("Right", "Right", "Right", "Right")
-    studio.take("teach-two-leaders")
+    studio.key("F7")
+    for node in ((534, 452), (130, 226)):  # S3 and S5
+        studio.click(*node)
+    studio.desktop.do("mousemove", 600, 745)
+    studio.key("Next")
+    studio.take("teach-winners")
+
+    studio.find_action("Export handout")
+    studio.focus("^Export handout")
+    studio.key("Return", "ctrl+a")
+    fill(studio, str(studio.folder / "handout.pdf"))
+    accept(studio)
+    wait_for("the handout", (studio.folder / "handout.pdf").exists)
+    studio.shell("pdftoppm -r 80 -png -singlefile handout.pdf page")
+    studio.keep("teach-handout", "page.png", "-bordercolor", "gray", "-border", "1")
 
 
 def fill(studio, *texts):
