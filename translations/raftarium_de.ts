@@ -3820,6 +3820,10 @@
         <source>More</source>
         <translation>Mehr</translation>
     </message>
+    <message>
+        <source>Leave presenter mode</source>
+        <translation>Präsentationsmodus beenden</translation>
+    </message>
 </context>
 <context>
     <name>app::QuizPlayer</name>

@@ -3813,6 +3813,10 @@
         <source>More</source>
         <translation>更多</translation>
     </message>
+    <message>
+        <source>Leave presenter mode</source>
+        <translation>退出演示模式</translation>
+    </message>
 </context>
 <context>
     <name>app::QuizPlayer</name>

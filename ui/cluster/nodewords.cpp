@@ -22,7 +22,12 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
         return words.isEmpty() ? 0 : sizeOfWords(words, font, typeScale).width();
     };
     const QString name = markedName(node);
-    const QString status = roles ? QString(node.words.status) : QString();
+    const QString role = roles ? QString(node.words.status) : QString();
+    // A long name is read whole, and its role goes below it.
+    const bool hasOwnLine = text::of(node.id) != text::id(node.id)
+        && widthOf(name, FontRole::NodeName) + widthOf(role, FontRole::Small) > node.room.width();
+    const QString status = hasOwnLine ? QString() : role;
+    const ColorRole statusColor = node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted;
     const double space = status.isEmpty() ? 0 : 5 * typeScale;
     const double nameWidth = widthOf(name, FontRole::NodeName);
     const double statusWidth = widthOf(status, FontRole::Small);
@@ -36,7 +41,7 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
         lines.push_back({status,
                          {rect.right() + space * squeeze, rect.top(), statusWidth * squeeze, rect.height()},
                          FontRole::Small,
-                         node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted});
+                         statusColor});
 
     double top = node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
     const auto addBelow = [&](Words line) {
@@ -48,6 +53,7 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
         top = line.room.bottom();
         lines.push_back(std::move(line));
     };
+    addBelow({hasOwnLine ? role : QString(), {}, FontRole::Small, statusColor});
     addBelow({node.words.remark, {}, FontRole::Small, ColorRole::Fault, true});
     for (const QString& line : QString(node.words.ballot).split(u'\n'))
         addBelow({line, {}, FontRole::Small, node.isOutline ? ColorRole::TextMuted : ColorRole::Text});

@@ -266,10 +266,7 @@ QString PositionDialog::text() const
 
 void PositionDialog::showEvent(QShowEvent* event)
 {
-    if (parentWidget() != nullptr && parentWidget()->isFullScreen())
-        m_reveal->setFocus(); // A lecturer's clicker may send the arrow keys, which the text would take.
-    else
-        m_text->setFocus();
+    m_text->setFocus();
     m_text->selectAll(); // What the user types or pastes replaces it.
     SpokenDialog::showEvent(event);
 }

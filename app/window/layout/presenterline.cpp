@@ -21,6 +21,7 @@ namespace app {
 
 namespace {
 
+constexpr QLatin1String togglePlayAction("run.togglePlay");
 constexpr std::chrono::seconds keysShownFor{8};
 
 } // namespace
@@ -28,6 +29,7 @@ constexpr std::chrono::seconds keysShownFor{8};
 PresenterLine::PresenterLine(const WindowContext& context)
     : QWidget(&context.window)
     , m_context(context)
+    , m_play(new QToolButton(this))
     , m_state(new QLabel(this))
     , m_offScript(new QLabel(this))
     , m_notice(new ui::ElidedLabel(this))
@@ -42,6 +44,8 @@ PresenterLine::PresenterLine(const WindowContext& context)
     m_offScript->hide();
     m_notice->setObjectName(QStringLiteral("presenterNotice"));
     m_notice->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_play->setFocusPolicy(Qt::TabFocus);
+    connect(m_play, &QToolButton::clicked, this, [this] { m_context.actions.trigger(togglePlayAction); });
     m_more->setIcon(ui::themedIcon(QStringLiteral("dots"), context.themes));
     m_more->setFocusPolicy(Qt::TabFocus);
     connect(m_more, &QToolButton::clicked, this, &PresenterLine::showMore);
@@ -49,7 +53,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(10, 0, 10, 0);
     row->setSpacing(2);
-    addButton(QStringLiteral("run.togglePlay"), Qt::ToolButtonIconOnly);
+    row->addWidget(m_play);
     for (QLabel* label : {m_state, m_offScript, static_cast<QLabel*>(m_notice)}) {
         label->setContentsMargins(2, 0, 12, 0);
         row->addWidget(label, label == m_notice ? 1 : 0);
@@ -69,7 +73,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
     hide();
 }
 
-QToolButton* PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
+void PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(action);
@@ -77,7 +81,6 @@ QToolButton* PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle
     button->setToolButtonStyle(style);
     button->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
     layout()->addWidget(button);
-    return button;
 }
 
 void PresenterLine::setOffScript(bool isOff)
@@ -100,10 +103,12 @@ void PresenterLine::showKeys()
 
 void PresenterLine::showMore()
 {
-    const QString ids =
-        QStringLiteral("run.slower run.faster | cluster.names cluster.fromLogs cluster.scenarios | "
-                       "cluster.copyPicture cluster.exportHandout | view.presenter");
+    const QString ids = QStringLiteral(
+        "scenario.return run.slower run.faster | cluster.names cluster.fromLogs cluster.scenarios | "
+        "cluster.copyPicture cluster.exportHandout |");
     QMenu* menu = m_context.actions.createContextMenu(QString(ids).remove(u'|').split(u' '), {}, this);
+    menu->addAction(tr("Leave presenter mode"), this,
+                    [this] { m_context.actions.trigger(QStringLiteral("view.presenter")); });
     menu->setAttribute(Qt::WA_DeleteOnClose);
     ui::setKind(menu, "short");
     const QSize size = menu->sizeHint();
@@ -113,6 +118,11 @@ void PresenterLine::showMore()
 void PresenterLine::refresh()
 {
     const ui::Session& session = m_context.session;
+    m_play->setIcon(
+        ui::themedIcon(session.isRunning() ? QStringLiteral("player-pause") : QStringLiteral("player-play"),
+                       m_context.themes));
+    m_play->setToolTip(m_context.actions.title(togglePlayAction));
+    m_play->setAccessibleName(m_play->toolTip());
     // The way to a caption has a pace of its own.
     m_state->setText(!session.isRunning() ? tr("Paused")
                          : session.isOnWay()

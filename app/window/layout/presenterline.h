@@ -32,11 +32,12 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    QToolButton* addButton(const QString& action, Qt::ToolButtonStyle style);
+    void addButton(const QString& action, Qt::ToolButtonStyle style);
     void showMore();
     void refresh();
 
     const WindowContext& m_context;
+    QToolButton* m_play;
     QLabel* m_state;
     QLabel* m_offScript;
     ui::ElidedLabel* m_notice;

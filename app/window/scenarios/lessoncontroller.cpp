@@ -287,7 +287,7 @@ void LessonController::declarePlayingActions()
                                  "Leaves your experiment, and returns to the caption where it began."))
         .keys({QKeySequence(Qt::Key_F4)})
         .unless(needsLesson)
-        .does([this] { m_lesson->backToLesson(); });
+        .does([this] { backToLesson(); });
     menu.action("scenario.pauses", "hand-stop")
         .words(QT_TRANSLATE_NOOP("app::actions", "Pause at each caption"))
         .checkedIf([this] { return m_lesson->teller().stopsAtCaptions(); })
@@ -461,7 +461,7 @@ void LessonController::showBars()
     if (!narratesInBar && m_context.belowPicture.indexOf(&m_context.headline) < 0)
         m_context.belowPicture.addWidget(&m_context.headline);
     m_lesson->panel().setEnabled(!m_quiz->isShown());
-    m_presenter->line().setOffScript(isExperimenting);
+    m_presenter->line().setOffScript(isExperimenting || hasInterruptedLesson());
     const std::array<std::pair<QWidget*, bool>, 5> bars{{{&m_context.headline, narrates},
                                                          {&m_lesson->panel(), tellsLesson && !asksClass},
                                                          {&m_exercise->panel(), m_exercise->isOn() && !asks},

@@ -131,6 +131,8 @@ private:
     void prepare(const std::string& title, bool isPreview, const Document::Prepare& work);
     void play(const Scenario& scenario, const QString& variant, Entry entry);
     void markPlaceInLesson(); // The end of the next run leads back to it.
+    bool hasInterruptedLesson() const;
+    void backToLesson(); // from an experiment, or else from such a run
     void demonstrate(const raft::position::Demonstration& wanted, Entry entry);
     void playExercise(const Scenario& scenario, const std::string& title, bool isPreview);
     void openSubmission(const QString& path, const QString& exercisePath);

@@ -3,6 +3,7 @@
 #include "app/window/scenarios/lessoncontroller.h"
 
 #include "app/window/common/complaint.h"
+#include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "ui/position/positiondialog.h"
@@ -26,18 +27,34 @@ void LessonController::askAboutLogs(const QString& text)
     m_logsText = dialog.text();
     if (!isAccepted)
         return;
-    m_bookmark.reset();
+    isPresenting() ? markPlaceInLesson() : m_bookmark.reset();
     demonstrate(dialog.wanted(), dialog.skipsToEnd() ? Entry::AtEnd : Entry::AtParting);
 }
 
 void LessonController::markPlaceInLesson()
 {
     const StoryTeller& teller = m_lesson->teller();
-    if (!teller.isOn())
+    if (!teller.isOn()) {
         m_bookmark.reset();
-    else if (isOfCourse())
-        m_bookmark = {std::make_shared<const Scenario>(*playing()),
-                      QString::fromStdString(teller.player()->variant()), teller.position().caption};
+    } else if (isOfCourse()) {
+        auto lesson = std::make_shared<Scenario>(*playing());
+        lesson->names = ui::text::names();
+        m_bookmark = {std::move(lesson), QString::fromStdString(teller.player()->variant()),
+                      teller.position().caption};
+    }
+}
+
+bool LessonController::hasInterruptedLesson() const
+{
+    return m_bookmark && m_lesson->teller().isOn() && !m_editor->isOn() && !isTellingAttempt()
+        && !isOfCourse();
+}
+
+void LessonController::backToLesson()
+{
+    const bool isExperimenting =
+        m_lesson->teller().position().place != ui::scenarios::StoryPanel::Place::Story;
+    hasInterruptedLesson() && !isExperimenting ? goToNeighbor(1) : m_lesson->backToLesson();
 }
 
 void LessonController::showFuture(const raft::position::Demonstration& wanted)

@@ -197,6 +197,26 @@ private Q_SLOTS:
         PATIENTLY(hall.teller.position().caption == 1);
     }
 
+    void aRunFromLogsLeadsBackToTheLessonAndItsNames()
+    {
+        Hall hall;
+        QVERIFY(hall.present("figure-8", 1));
+        QVERIFY(hall.name(cities));
+        const QString title = hall.teller.story().title;
+        const Answers answers({[](QWidget& dialog) {
+            const bool takesText = dialog.focusWidget()->inherits("QPlainTextEdit");
+            dynamic_cast<QDialog&>(dialog).accept();
+            QVERIFY(takesText); // A typed space must not press a button.
+        }});
+        hall.window.actions().trigger("cluster.fromLogs");
+        PATIENTLY(hall.teller.isOn() && hall.teller.story().title != title);
+        QVERIFY(hall.label("offScript").isVisible());
+        hall.window.actions().trigger("scenario.return");
+        PATIENTLY(hall.teller.story().title == title && hall.teller.position().caption == 1);
+        QVERIFY(hall.window.lessons().bar().caption().startsWith("Frankfurt has crashed"));
+        QVERIFY(!hall.label("offScript").isVisible());
+    }
+
     void theLineSaysWhetherTheRunIsPaused()
     {
         Hall hall;
@@ -332,8 +352,7 @@ private Q_SLOTS:
         }
         hall.press(Qt::Key_Escape);
         hall.session.select(ui::NodeRef{NodeId("S3")});
-        for (const char* panel :
-             {"events", "why", "inspector", "state", "clients", "members", "packets"}) {
+        for (const char* panel : {"events", "why", "inspector", "state", "clients", "members", "packets"}) {
             QDockWidget* dock = hall.window.findChild<QDockWidget*>(panel);
             dock->show();
             dock->raise();

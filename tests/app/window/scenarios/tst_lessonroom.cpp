@@ -374,7 +374,7 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return !session.isFollowing(); }));
         const raft::Time place = session.playhead();
         session.submit(raft::cluster::command::HandlePacket{session.state().inFlight.begin()->first.number});
-        QVERIFY(eventually([&] { return room.shows("You drop packet"); }));
+        QVERIFY(eventually([&] { return room.shows("You drop the packet"); }));
         QVERIFY(session.isLab() && !session.isRunning());
         QCOMPARE(session.playhead(), place);
     }
