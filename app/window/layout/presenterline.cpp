@@ -60,7 +60,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
     }
     using enum Stage::View;
     for (const Stage::View view : {Cluster, Logs, Votes, Messages})
-        addButton(Stage::actionOf(view), Qt::ToolButtonTextOnly);
+        m_views << addButton(Stage::actionOf(view), Qt::ToolButtonTextOnly);
     row->addSpacing(12);
     addButton(QStringLiteral("view.pen"), Qt::ToolButtonIconOnly);
     addButton(QStringLiteral("view.spotlight"), Qt::ToolButtonIconOnly);
@@ -73,7 +73,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
     hide();
 }
 
-void PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
+QToolButton* PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(action);
@@ -81,6 +81,7 @@ void PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
     button->setToolButtonStyle(style);
     button->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
     layout()->addWidget(button);
+    return button;
 }
 
 void PresenterLine::setOffScript(bool isOff)
@@ -103,9 +104,9 @@ void PresenterLine::showKeys()
 
 void PresenterLine::showMore()
 {
-    const QString ids = QStringLiteral(
-        "scenario.return run.slower run.faster | cluster.names cluster.fromLogs cluster.scenarios | "
-        "cluster.copyPicture cluster.exportHandout |");
+    const QString ids = QStringLiteral("scenario.return run.slower run.faster view/stage | cluster.names "
+                                       "cluster.fromLogs cluster.scenarios | "
+                                       "cluster.copyPicture cluster.exportHandout |");
     QMenu* menu = m_context.actions.createContextMenu(QString(ids).remove(u'|').split(u' '), {}, this);
     menu->addAction(tr("Leave presenter mode"), this,
                     [this] { m_context.actions.trigger(QStringLiteral("view.presenter")); });
@@ -134,6 +135,28 @@ void PresenterLine::refresh()
     ui::setKind(m_notice, m_isProblem ? "fault" : "muted");
     m_more->setToolTip(tr("More"));
     m_more->setAccessibleName(m_more->toolTip());
+    fit();
+}
+
+// On a narrow screen, the views give way, because the menu has them too. The longest state decides, so that they
+// do not come and go.
+void PresenterLine::fit()
+{
+    constexpr int marginsAndGaps = 90;
+    const QString longest =
+        tr("Playing at %1", "a speed").arg(ui::timeline::shortRateText(ui::timeline::slowestRate));
+    int needed =
+        m_state->fontMetrics().horizontalAdvance(longest) + m_offScript->sizeHint().width() + marginsAndGaps;
+    for (const QToolButton* button : findChildren<QToolButton*>())
+        needed += button->sizeHint().width();
+    for (QToolButton* view : std::as_const(m_views))
+        view->setVisible(needed <= width());
+}
+
+void PresenterLine::resizeEvent(QResizeEvent* event)
+{
+    fit();
+    QWidget::resizeEvent(event);
 }
 
 void PresenterLine::changeEvent(QEvent* event)

@@ -30,11 +30,13 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void addButton(const QString& action, Qt::ToolButtonStyle style);
+    QToolButton* addButton(const QString& action, Qt::ToolButtonStyle style);
     void showMore();
     void refresh();
+    void fit();
 
     const WindowContext& m_context;
     QToolButton* m_play;
@@ -42,6 +44,7 @@ private:
     QLabel* m_offScript;
     ui::ElidedLabel* m_notice;
     QToolButton* m_more;
+    QList<QToolButton*> m_views;
     QString m_noticeWords;
     bool m_isProblem = false;
     QTimer m_keysTimer;

@@ -22,7 +22,6 @@
 #include <QMessageBox>
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 
 namespace app {
@@ -66,8 +65,7 @@ void reportDifference(QWidget& window, raft::Time at, const std::vector<std::str
         words += QLatin1String("\n\n") + LessonController::tr("The details list what the lesson leaves out.");
     auto* box = new QMessageBox(QMessageBox::Warning, LessonController::tr("New lesson"), words,
                                 QMessageBox::Ok, &window);
-    box->setDetailedText(
-        QString::fromStdString(leftOut | std::views::join_with('\n') | std::ranges::to<std::string>()));
+    box->setDetailedText(ui::Text::join(ui::TextList(leftOut.begin(), leftOut.end()), "\n"));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setModal(false);
     box->show();

@@ -158,7 +158,7 @@ public:
         m_question.keys.resize(count);
         m_question.targets.resize(count);
         for (const AnswerTarget& target : m_question.targets) {
-            if (!std::ranges::contains(m_targets, target))
+            if (std::ranges::count(m_targets, target) == 0)
                 m_targets.push_back(target);
         }
         m_isMultiple->setChecked(m_question.isMultiple);

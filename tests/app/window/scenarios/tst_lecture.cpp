@@ -205,7 +205,11 @@ private Q_SLOTS:
         const QString title = hall.teller.story().title;
         const Answers answers({[](QWidget& dialog) {
             const bool takesText = dialog.focusWidget()->inherits("QPlainTextEdit");
-            dynamic_cast<QDialog&>(dialog).accept();
+            for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
+                if (button->text() == "Play the run"
+                    && QTest::qWaitFor([button] { return button->isEnabled(); }))
+                    button->click();
+            }
             QVERIFY(takesText); // A typed space must not press a button.
         }});
         hall.window.actions().trigger("cluster.fromLogs");
