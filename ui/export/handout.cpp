@@ -19,7 +19,7 @@ struct HandoutTr {
 };
 
 // In pixels of the layout.
-constexpr QMarginsF pageMargins(48, 48, 48, 64); // The footer stands in the lower one.
+constexpr QMarginsF pageMargins(48, 48, 48, 64); // The footer is in the lower one.
 constexpr double labelWidth = 28;
 constexpr double paragraphGap = 3, sectionGap = 16;
 constexpr double lineHeight = 1.4; // in ems, which leaves room for Chinese

@@ -25,7 +25,7 @@ public:
     void beginSection();
     void endPage();
 
-    // A label, such as a caption's number, stands in the margin.
+    // A label, such as a caption's number, goes in the margin.
     void addText(const QString& text, Style style, const QString& label = {});
     void addChoice(const QString& text, bool isOneOfSeveral, bool isTicked); // with a box or a circle
     void addFigure(const Figure& figure);                                    // It shrinks to fit.

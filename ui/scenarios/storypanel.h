@@ -57,6 +57,7 @@ public:
     void setNeighbors(bool hasPrevious, const QString& onward);
     void setEndings(std::vector<Variant> endings); // the lesson's other variants, which its last caption offers
     void setPresenting(bool isPresenting);
+    bool isPresenting() const { return m_isPresenting; }
     bool hasOpenQuestion() const;
     bool withholdsAnswer() const; // A question is open, or the run is on its way to one.
     bool revealAnswer(); // false if no question is open

@@ -61,7 +61,7 @@ public:
     // While this is on, replace() asks nothing. It saves unsaved work to a new file, and tells of that afterward.
     void setPresenting(bool isPresenting);
 
-    // Of the nodes. They belong to the document, and go with it. All words in the window are put anew.
+    // Of the nodes. They belong to the document, and go with it. The window then renews all of its text.
     void setNames(const ui::text::NodeNames& names);
 
     void noteEdit(); // The keeper's commands and changes to branches count by themselves.

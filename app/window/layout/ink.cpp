@@ -60,6 +60,12 @@ void Ink::erase()
     refresh();
 }
 
+void Ink::putAway()
+{
+    erase();
+    setTool(Tool::None);
+}
+
 Ink::Instant Ink::shownInstant() const
 {
     return {m_context.session.state().n, m_context.session.playhead().count()};

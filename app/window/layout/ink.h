@@ -26,6 +26,7 @@ public:
     void setTool(Tool tool);
     [[nodiscard]] bool hasStrokes() const { return !m_strokes.empty(); }
     void erase();
+    void putAway(); // Leaves no tool and no ink.
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

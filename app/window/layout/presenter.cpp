@@ -92,8 +92,8 @@ void Presenter::enter()
     scaleType(m_window.screen()->size());
     m_window.setWindowState(m_windowState | Qt::WindowFullScreen);
     m_context.picture.setPresenting(true);
-    m_line->showKeys();
     m_line->show();
+    m_line->showKeys();
     qApp->installEventFilter(this);
     Q_EMIT changed();
 }
@@ -139,8 +139,7 @@ void Presenter::leave()
     qApp->removeEventFilter(this);
     m_context.picture.setPresenting(false);
     m_line->hide();
-    m_ink->erase();
-    m_ink->setTool(Ink::Tool::None);
+    m_ink->putAway();
     setBlack(false);
     m_context.themes.setFontScale(m_fontScale);
     for (QWidget* caption : m_parts.captions) {
@@ -259,8 +258,7 @@ void Presenter::endInnermost()
     ui::Session& session = m_context.session;
     const auto isOpenedByHand = [this](QDockWidget* dock) { return !dock->isHidden() && std::ranges::count(m_parts.stays, dock) == 0; };
     if (m_ink->tool() != Ink::Tool::None || m_ink->hasStrokes()) {
-        m_ink->erase();
-        m_ink->setTool(Ink::Tool::None);
+        m_ink->putAway();
     } else if (std::ranges::any_of(m_window.findChildren<QDockWidget*>(Qt::FindDirectChildrenOnly), isOpenedByHand)) {
         m_context.stage.middle().setFocus();
         showPanels();

@@ -118,6 +118,8 @@ void PresenterLine::showMore()
 
 void PresenterLine::refresh()
 {
+    if (isHidden()) // The run and the status line change all the time, also outside presenter mode.
+        return;
     const ui::Session& session = m_context.session;
     m_play->setIcon(
         ui::themedIcon(session.isRunning() ? QStringLiteral("player-pause") : QStringLiteral("player-play"),

@@ -31,7 +31,7 @@ struct HandoutOrder {
     QString title, path;
     std::shared_ptr<raft::trace::History> history{};
     raft::index::RunIndex index{};
-    std::uint64_t lastEvent = 0; // The index is made anew if it ends before this.
+    std::uint64_t lastEvent = 0; // The index is rebuilt if it ends before this.
     ui::picture::Look look{};
     std::function<void(Handout&, RunFigures&, const BackgroundWork::Progress&)> fill{};
 };

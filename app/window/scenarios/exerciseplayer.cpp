@@ -342,7 +342,7 @@ Footage ExercisePlayer::footage() const
 
 QString ExercisePlayer::translated(const std::string& text) const
 {
-    return QString::fromStdString(ui::text::withNames(m_assignment->filled(m_texts.of(text)))).simplified();
+    return QString::fromStdString(m_assignment->filled(m_texts.of(text))).simplified();
 }
 
 void ExercisePlayer::retranslate()

@@ -184,7 +184,7 @@ void LessonController::makePresenter()
             m_presenter->ink().erase(); // Two captions may have the same instant.
     });
     connect(m_presenter, &Presenter::changed, this, [this] {
-        m_lesson->setPresenting(isPresenting());
+        m_lesson->panel().setPresenting(isPresenting());
         m_quiz->panel().setPresenting(isPresenting());
         showBars();
         if (isPresenting()) {

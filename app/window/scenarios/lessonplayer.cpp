@@ -304,7 +304,7 @@ bool LessonPlayer::returnTo(ui::branches::BranchId branch)
 
 void LessonPlayer::backToLesson()
 {
-    if (m_isPresenting) { // The class must see the caption's own picture again.
+    if (m_panel->isPresenting()) { // The class must see the caption's own picture again.
         m_context.comparison.end();
         m_context.session.select({});
         m_context.session.seeAs(m_choice.first);
@@ -312,20 +312,14 @@ void LessonPlayer::backToLesson()
     }
     resume(0);
     setLead(Lead::Lesson);
-    if (m_isPresenting)
+    if (m_panel->isPresenting())
         Q_EMIT stageChanged();
-}
-
-void LessonPlayer::setPresenting(bool isPresenting)
-{
-    m_isPresenting = isPresenting;
-    m_panel->setPresenting(isPresenting);
 }
 
 void LessonPlayer::next()
 {
     const StoryTeller::Position position = m_teller.position();
-    if (position.place != StoryPanel::Place::Story && m_isPresenting)
+    if (position.place != StoryPanel::Place::Story && m_panel->isPresenting())
         return m_context.session.stepForward();
     if (position.place != StoryPanel::Place::Story) {
         resume(1);
@@ -366,7 +360,7 @@ void LessonPlayer::previous()
 {
     const StoryTeller::Position position = m_teller.position();
     if (position.place != StoryPanel::Place::Story)
-        return m_isPresenting ? m_context.session.stepBack() : backToLesson();
+        return m_panel->isPresenting() ? m_context.session.stepBack() : backToLesson();
     setLead(Lead::Lesson);
     const std::uint64_t before = m_context.session.state().n;
     m_teller.previous();

@@ -47,7 +47,6 @@ public:
     [[nodiscard]] Stage::View wantedStage() const { return m_stageChoice.first; }
 
     // A presenter has no play bar, so next() and previous() step through an experiment then. Otherwise they leave it.
-    void setPresenting(bool isPresenting);
     void next(); // reveals the answer to an open question first
     void previous();
     void backToLesson(); // at the caption where it was left
@@ -82,7 +81,6 @@ private:
     ui::scenarios::Sheet* m_sheet;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
-    bool m_isPresenting = false;
     QString m_view;                         // at the last viewChanged()
     std::pair<raft::NodeId, bool> m_choice; // the lesson's latest viewpoint, and whether its caption has come
     // The lesson's latest view for the stage, and whether a sheet lies on it.

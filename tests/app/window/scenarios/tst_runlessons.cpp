@@ -163,7 +163,7 @@ private Q_SLOTS:
         }));
     }
 
-    // A Lab with slower disks stands in for a live cluster.
+    // A Lab with slower disks plays the part of a live cluster.
     void aLabFollowsARunOrSaysThatItDiffers()
     {
         constexpr std::uint64_t seeds = 60;
