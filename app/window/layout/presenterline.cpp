@@ -71,6 +71,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
     connect(&context.session, &ui::Session::transportChanged, this, &PresenterLine::refresh);
     connect(&context.session, &ui::Session::opened, this, &PresenterLine::refresh);
     hide();
+    refresh();
 }
 
 QToolButton* PresenterLine::addButton(const QString& action, Qt::ToolButtonStyle style)
@@ -118,14 +119,16 @@ void PresenterLine::showMore()
 
 void PresenterLine::refresh()
 {
-    if (isHidden()) // The run and the status line change all the time, also outside presenter mode.
+    m_play->setToolTip(m_context.actions.title(togglePlayAction));
+    m_play->setAccessibleName(m_play->toolTip());
+    m_more->setToolTip(tr("More"));
+    m_more->setAccessibleName(m_more->toolTip());
+    if (isHidden()) // The rest takes time, and the run changes often outside presenter mode too.
         return;
     const ui::Session& session = m_context.session;
     m_play->setIcon(
         ui::themedIcon(session.isRunning() ? QStringLiteral("player-pause") : QStringLiteral("player-play"),
                        m_context.themes));
-    m_play->setToolTip(m_context.actions.title(togglePlayAction));
-    m_play->setAccessibleName(m_play->toolTip());
     // The way to a caption has a pace of its own.
     m_state->setText(!session.isRunning() ? tr("Paused")
                          : session.isOnWay()
@@ -135,8 +138,6 @@ void PresenterLine::refresh()
     const bool showsKeys = m_noticeWords.isEmpty() && m_keysTimer.isActive();
     m_notice->setWords(showsKeys ? tr("→ Next  ·  ← Back  ·  B Blank screen  ·  Esc Exit") : m_noticeWords);
     ui::setKind(m_notice, m_isProblem ? "fault" : "muted");
-    m_more->setToolTip(tr("More"));
-    m_more->setAccessibleName(m_more->toolTip());
     fit();
 }
 
