@@ -219,7 +219,8 @@ private Q_SLOTS:
             Program first{QString()};
             QTRY_VERIFY_WITH_TIMEOUT(first.window.session().state().nodes.back().up, patience);
             QVERIFY(!first.showsControls());
-            QTRY_VERIFY2(first.run(action), action);
+            QTRY_VERIFY2(!first.window.actions().reason(action), action);
+            QVERIFY2(first.run(action), action);
             QTRY_VERIFY2(first.showsControls(), action);
         }
     }

@@ -290,7 +290,8 @@ private Q_SLOTS:
     {
         const QString before = panels();
         QVERIFY(choose("votes") && m_shown->run("time.fork"));
-        QTRY_VERIFY(m_shown->run("time.compare"));
+        QTRY_VERIFY(!m_shown->window.actions().reason("time.compare"));
+        QVERIFY(m_shown->run("time.compare"));
         QCOMPARE(inMiddle(), "cluster");
         QVERIFY(!tabs().isVisible() && !choose("logs"));
         QVERIFY(m_shown->run("time.compare"));

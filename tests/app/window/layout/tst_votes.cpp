@@ -141,7 +141,8 @@ private Q_SLOTS:
     {
         QVERIFY(m_shown->startLab(splitThenWon(), 80ms));
         QVERIFY(m_shown->run("time.fork"));
-        QTRY_VERIFY(m_shown->run("time.compare"));
+        QTRY_VERIFY(!m_shown->window.actions().reason("time.compare"));
+        QVERIFY(m_shown->run("time.compare"));
         QVERIFY(m_shown->run("view.dock.votes"));
         for (const ui::VotesView* view : m_shown->window.findChildren<ui::VotesView*>())
             QTRY_VERIFY(view->isVisible() && view->itemName(2).contains("S3 voted for S4."));
