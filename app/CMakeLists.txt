@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: MIT
+add_subdirectory(addons)
 add_subdirectory(support)
 add_subdirectory(cli)
 add_subdirectory(window)

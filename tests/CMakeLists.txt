@@ -7,7 +7,7 @@ add_subdirectory(support)
 set_directory_properties(PROPERTIES LABELS core)
 test_folders(test_consensus raftcore/text raftcore/files raftcore/jobs raftcore/consensus raftcore/wire)
 test_folders(test_cluster raftcore/storage raftcore/network raftcore/node raftcore/cluster)
-test_folders(test_analysis raftcore/trace raftcore/analysis)
+test_folders(test_analysis raftcore/trace raftcore/analysis app/addons/export app/addons/import app/addons/observe)
 if(WIN32) # The others need POSIX, Debian's fonts, or tools such as Go and Xvfb.
   test_folders(test_tools raftcore/scenario raftcore/teaching/course)
   add_subdirectory(windows)
@@ -22,7 +22,7 @@ test_folders(test_ui ${views})
 test_folders(test_window app/window)
 
 set_directory_properties(PROPERTIES LABELS tools)
-test_folders(test_tools raftcore/scenario raftcore/teaching/course raftcore/platform raftcore/outside
+test_folders(test_tools raftcore/scenario raftcore/teaching/course raftcore/platform app/addons/outside
   app/cli app/files app/support translations fuzz)
 add_subdirectory(app/page)
 add_subdirectory(mutants)

@@ -4,7 +4,7 @@ name: Go
 on:
   push:
     branches: [main]
-    paths: ['raftcore/outside/**', 'tests/raftcore/outside/**', '.ci/go', '.github/workflows/go.yml']
+    paths: ['app/addons/outside/**', 'tests/app/addons/outside/**', '.ci/go', '.github/workflows/go.yml']
   schedule:
     - cron: '17 4 * * 1'
   workflow_dispatch:

@@ -8,7 +8,7 @@
 #include "app/support/commandline.h"
 #include "app/support/progress.h"
 #include "app/support/units.h"
-#include "raftcore/analysis/export/formats.h"
+#include "app/addons/export/formats.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/saved/savedrun.h"
 

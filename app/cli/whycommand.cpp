@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/whycommand.h"
 
+#include "app/addons/outside/diagnosis/failure.h"
+#include "app/addons/outside/diagnosis/ledger.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
 #include "app/cli/whytext.h"
@@ -11,8 +13,6 @@
 #include "raftcore/analysis/why/ending.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/packets/selectors.h"
-#include "raftcore/outside/diagnosis/failure.h"
-#include "raftcore/outside/diagnosis/ledger.h"
 #include "raftcore/scenario/saved/savedrun.h"
 #include "raftcore/trace/history.h"
 

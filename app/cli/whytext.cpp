@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/whytext.h"
 
+#include "app/addons/outside/diagnosis/failure.h"
 #include "app/cli/tr.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/questions.h"
-#include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/scenario/library.h"
 
 #include <QJsonArray>

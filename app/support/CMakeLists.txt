@@ -23,4 +23,4 @@ raftarium_library(app_support COLD
     usage.cpp
     windowusage.cpp
     tr.h
-  LINK raftcore_saved raftcore_exam raftcore_outside raftcore_cluster raftcore_trace raftcore_check Qt6::Core)
+  LINK raftcore_saved addon_exam addon_outside raftcore_cluster raftcore_trace raftcore_check Qt6::Core)

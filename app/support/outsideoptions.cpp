@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/support/outsideoptions.h"
 
+#include "app/addons/outside/host/dialect.h"
 #include "app/support/commandline.h"
 #include "app/support/tr.h"
-#include "raftcore/outside/host/dialect.h"
 
 #include <QRegularExpression>
 

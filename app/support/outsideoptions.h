@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/exam/items.h"
 #include "app/support/usage.h"
-#include "raftcore/outside/exam/items.h"
 
 class QCommandLineParser;
 

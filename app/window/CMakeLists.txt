@@ -47,9 +47,9 @@ raftarium_library(app_window COLD
     layout/viewpointcontroller.cpp layout/viewpointcontroller.h
     layout/workspaces.cpp layout/workspaces.h
 
-    logs/logopener.cpp logs/logopener.h
-    logs/logpreview.cpp logs/logpreview.h
-    logs/sourceviewer.cpp logs/sourceviewer.h
+    ../addons/import/window/logopener.cpp ../addons/import/window/logopener.h
+    ../addons/import/window/logpreview.cpp ../addons/import/window/logpreview.h
+    ../addons/import/window/sourceviewer.cpp ../addons/import/window/sourceviewer.h
 
     experiments/experimentrunner.cpp experiments/experimentrunner.h
     experiments/experimentsdialog.cpp experiments/experimentsdialog.h
@@ -139,7 +139,7 @@ raftarium_library(app_window COLD
     ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector
     ui_logs ui_votes ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
     ui_timeline ui_tuning ui_why
-    raftcore_course raftcore_export raftcore_import raftcore_index raftcore_jobs raftcore_narration raftcore_outside
+    raftcore_course addon_export addon_import raftcore_index raftcore_jobs raftcore_narration addon_outside
     raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_odds raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)

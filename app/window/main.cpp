@@ -6,7 +6,7 @@
 #include "app/window/common/storesettings.h"
 #include "app/window/mainwindow.h"
 #include "app/window/searchpath.h"
-#include "raftcore/outside/host/child.h"
+#include "app/addons/outside/host/child.h"
 #include "raftcore/platform/process.h"
 #include "raftcore/platform/supervisor.h"
 #include "raftcore/storage/clusterdirectory.h"

@@ -8,7 +8,7 @@
 #include "app/window/document/comparison.h"
 #include "app/window/layout/showpanel.h"
 #include "app/window/layout/stage.h"
-#include "app/window/logs/sourceviewer.h"
+#include "app/addons/import/window/sourceviewer.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/runs/exporter.h"

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-LAB = Path(__file__).resolve().parents[1] / "raftcore/outside/golab/lab/src/raft"
+LAB = Path(__file__).resolve().parents[1] / "app/addons/outside/golab/lab/src/raft"
 
 
 def microseconds(*prefix):

@@ -21,7 +21,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-FIXTURE = Path(__file__).resolve().parents[1] / "raftcore/outside"
+FIXTURE = Path(__file__).resolve().parents[1] / "app/addons/outside"
 sys.path.insert(0, str(FIXTURE))
 from variants import GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, patched  # noqa: E402
 

@@ -18,7 +18,7 @@ from baredesktop import BareDesktop, wait_for
 
 SOURCE = Path(__file__).resolve().parents[2]
 BUILD = Path(sys.argv.pop(1)).resolve()
-LAB = SOURCE / "tests/raftcore/outside/golab/lab/src"
+LAB = SOURCE / "tests/app/addons/outside/golab/lab/src"
 PACKED = tempfile.TemporaryDirectory()
 TOP = Path(PACKED.name).resolve() / "root/odd: name/raftarium-cli"
 CLI = TOP / "bin/raftarium-cli"

@@ -47,7 +47,7 @@ RULES = {
     "raftcore/analysis": (RUNS | core("analysis"), CORE),
     "raftcore/scenario": (RUNS | core("analysis"), PLAIN),
     "raftcore/teaching": (RUNS | core("analysis scenario teaching"), PLAIN),
-    "raftcore/outside": (RUNS | core("analysis scenario outside"), PLAIN),
+    "app/addons/outside": (RUNS | core("analysis scenario outside"), PLAIN),
     "ui/theme": (core("consensus"), WINDOW),
     "ui/charts": (VIEW, WINDOW | {"Charts"}),
     "ui": (VIEW, WINDOW),

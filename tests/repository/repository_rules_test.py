@@ -95,8 +95,8 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("raftcore/trace", "raftcore/cluster"), ("raftcore/analysis/check", "raftcore/node"),
                                ("raftcore/node", "raftcore/analysis/index"), ("raftcore/cluster", "raftcore/analysis/check"),
                                ("raftcore/cluster", "ui/session"), ("raftcore/analysis/why", "raftcore/scenario"),
-                               ("raftcore/analysis/why", "raftcore/outside/diagnosis"),
-                               ("raftcore/teaching/page", "raftcore/outside/exam"), ("ui/logs", "raftcore/analysis/check"),
+                               ("raftcore/analysis/why", "app/addons/outside/diagnosis"),
+                               ("raftcore/teaching/page", "app/addons/outside/exam"), ("ui/logs", "raftcore/analysis/check"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
                                ("ui/theme", "ui/session"),
                                ("app/cli", "ui/session"), ("app/cli", "app/window"),
@@ -112,7 +112,7 @@ class RepositoryRulesTest(unittest.TestCase):
         self.assert_include_reported("app/window", '"app/window/novelty/x.h"', "may not include app/window/novelty")
 
     def test_folders_that_share_a_row_do_not_go_in_a_circle(self):
-        for one, other in ("raftcore/outside/host", "raftcore/outside/golab"), ("ui/session", "ui/actions"):
+        for one, other in ("app/addons/outside/host", "app/addons/outside/golab"), ("ui/session", "ui/actions"):
             self.write(self.root / one / "x.h", f'{SPDX}#include "{other}/x.h"\n')
             self.assertEqual(self.offences(), [])
             self.write(self.root / other / "x.h", f'{SPDX}#include "{one}/x.h"\n')

@@ -7,8 +7,8 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
-#include "raftcore/outside/diagnosis/failure.h"
-#include "raftcore/outside/diagnosis/programcauses.h"
+#include "app/addons/outside/diagnosis/failure.h"
+#include "app/addons/outside/diagnosis/programcauses.h"
 #include "ui/session/session.h"
 
 #include <QAbstractTextDocumentLayout>

@@ -5,7 +5,7 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/tr.h"
 #include "app/window/runs/exporter.h"
-#include "raftcore/analysis/export/formats.h"
+#include "app/addons/export/formats.h"
 #include "ui/session/session.h"
 
 namespace app {

@@ -5,7 +5,7 @@
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/ruleset.h"
-#include "raftcore/outside/exam/items.h"
+#include "app/addons/outside/exam/items.h"
 #include "raftcore/files/reservation.h"
 #include "ui/theme/thememanager.h"
 

@@ -5,7 +5,7 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/layout/stage.h"
 #include "app/window/runs/runfigures.h"
-#include "raftcore/analysis/export/formats.h"
+#include "app/addons/export/formats.h"
 #include "raftcore/files/output.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/charts/chartsview.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/import/window/logopener.h"
 #include "app/window/common/windowcontext.h"
-#include "app/window/logs/logopener.h"
 
 #include <QTimer>
 

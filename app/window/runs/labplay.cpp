@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/labplay.h"
 
+#include "app/addons/outside/golab/lockstep/lockstep.h"
+#include "app/addons/outside/golab/virtual/labbuild.h"
 #include "app/window/document/document.h"
-#include "raftcore/outside/golab/lockstep/lockstep.h"
-#include "raftcore/outside/golab/virtual/labbuild.h"
 
 #include <mutex>
 

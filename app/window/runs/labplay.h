@@ -4,8 +4,8 @@
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 #include <QTimer>
 
+#include "app/addons/outside/host/options.h"
 #include "raftcore/jobs/job.h"
-#include "raftcore/outside/host/options.h"
 
 #include <memory>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/exam/exam.h"
 #include "app/window/common/windowcontext.h"
 #include "app/window/document/activity.h"
 #include "app/window/runs/labplay.h"
-#include "raftcore/outside/exam/exam.h"
 
 class QComboBox;
 class QPlainTextEdit;

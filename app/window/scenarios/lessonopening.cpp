@@ -2,6 +2,7 @@
 // Opening lessons, exercises, submissions and courses.
 #include "app/window/scenarios/lessoncontroller.h"
 
+#include "app/addons/outside/exam/items.h"
 #include "app/window/common/complaint.h"
 #include "app/window/common/filedialogs.h"
 #include "app/window/scenarios/exerciseplayer.h"
@@ -14,7 +15,6 @@
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
 #include "raftcore/analysis/narration/narrator.h"
-#include "raftcore/outside/exam/items.h"
 #include "raftcore/scenario/harm/verdict.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/positionlesson.h"

@@ -6,7 +6,7 @@
 #include "raftcore/cluster/coresetup.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/quorumrule.h"
-#include "raftcore/trace/export/flights.h"
+#include "raftcore/trace/flights.h"
 #include "raftcore/trace/rulesoff.h"
 
 #include <cassert>

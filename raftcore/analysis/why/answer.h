@@ -96,7 +96,7 @@ struct Reason {
     Text toText() const; // with its citation
 };
 
-// A mistake of another program. The table in raftcore/outside/diagnosis/causes.h lists the codes.
+// A mistake of another program. The table in app/addons/outside/diagnosis/causes.h lists the codes.
 struct Finding {
     std::string code;
     bool isProven = false; // otherwise it is a wrong step or a guess

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_observe ENGINE probed.cpp SOURCES deriver.cpp deriverstate.cpp LINK raftcore_trace)
+raftarium_library(raftcore_observe ENGINE probed.cpp LINK raftcore_trace)

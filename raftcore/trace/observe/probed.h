@@ -5,7 +5,7 @@
 
 #include <map>
 
-// What the probes in a lab's code report (raftcore/outside/golab/shim/probesteps.go), and how to read it. The text comes from a
+// What the probes in a lab's code report (app/addons/outside/golab/shim/probesteps.go), and how to read it. The text comes from a
 // recording, so whatever does not parse is left out.
 namespace raft::trace::witness {
 

@@ -48,7 +48,7 @@ private Q_SLOTS:
     void anEarlierReleasesViolationsAreThoseThatCountToday()
     {
         int warnings = 0, violations = 0;
-        const QDir folder(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings"));
+        const QDir folder(testclass::sourcePath("tests/app/addons/outside/diagnosis/recordings"));
         for (const QFileInfo& file : folder.entryInfoList({"a*.gz", "f*.gz", "state-*.gz", "two-*.gz"})) {
             const auto stored = raft::trace::loadFile(file.filePath().toStdString());
             const auto opened = app::loadRecording(file.filePath());

@@ -373,7 +373,7 @@ private Q_SLOTS:
     void aLabsRaftIsSteppedUndoneAndExplained()
     {
         app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
-        options.outside->directory = testclass::sourcePath("tests/raftcore/outside/golab/lab/src/timed");
+        options.outside->directory = testclass::sourcePath("tests/app/addons/outside/golab/lab/src/timed");
         m_window->start(options);
         QVERIFY(textIn(*m_window).contains(u"Its nodes will appear") && topBar().contains(u"Starting…"));
         QVERIFY(
@@ -406,7 +406,7 @@ private Q_SLOTS:
 
     void aTestThatPassedButBrokeARuleOpensAtItsDiagnosis()
     {
-        m_window->open({testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/"
+        m_window->open({testclass::sourcePath("tests/app/addons/outside/diagnosis/recordings/"
                                               "committed-earlier-term.old-term-committed.raftlog.gz")});
         EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"broke a rule"));
         QVERIFY(left().playhead() > raft::Time());
@@ -415,7 +415,7 @@ private Q_SLOTS:
     void aFailedTestIsDiagnosedWhileOthersStillRun()
     {
         const std::filesystem::path lab = pathOf("src").toStdString();
-        std::filesystem::copy(testclass::sourcePath("tests/raftcore/outside/golab/lab/src").toStdString(),
+        std::filesystem::copy(testclass::sourcePath("tests/app/addons/outside/golab/lab/src").toStdString(),
                               lab, std::filesystem::copy_options::recursive);
         QFile source(pathOf("src/timed/raft.go"));
         QVERIFY(source.open(QIODevice::ReadOnly));

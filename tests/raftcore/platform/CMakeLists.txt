@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(tst_supervisor SOURCES tst_supervisor.cpp LINK raftcore_outside)
+raftarium_test(tst_supervisor SOURCES tst_supervisor.cpp LINK addon_outside)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "raftcore/outside/host/supervisor.h"
+#include "app/addons/outside/host/supervisor.h"
 #include "tests/support/testclass.h"
 
 #include <csignal>

@@ -2,6 +2,3 @@
 foreach(name codec store spilledlist fold foldroles history file docs)
   raftarium_test(tst_trace${name} SOURCES tst_trace${name}.cpp LINK raftcore_trace raftcore_soak test_support_trace LABELS trace)
 endforeach()
-add_subdirectory(export)
-add_subdirectory(import)
-add_subdirectory(observe)

@@ -84,9 +84,10 @@ private Q_SLOTS:
     void aMessageOrAVoteShowsItsHandler()
     {
         using namespace raft::trace;
-        const auto loaded = loadFile(
-            testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/none.probed-plain.raftlog.gz")
-                .toStdString());
+        const auto loaded =
+            loadFile(testclass::sourcePath(
+                         "tests/app/addons/outside/diagnosis/recordings/none.probed-plain.raftlog.gz")
+                         .toStdString());
         QVERIFY(loaded);
         const TraceStore& store = *loaded->store;
         History history(loaded->store);
@@ -116,7 +117,7 @@ private Q_SLOTS:
     void aNodeShowsWhatWasRead()
     {
         const auto loaded =
-            raft::trace::loadFile(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/"
+            raft::trace::loadFile(testclass::sourcePath("tests/app/addons/outside/diagnosis/recordings/"
                                                         "conflict-not-deleted.probed-never.raftlog.gz")
                                       .toStdString());
         QVERIFY(loaded);

@@ -362,7 +362,7 @@ private Q_SLOTS:
     void readAFailedLabTest()
     {
         // The recording's lab had a planted mistake, so the recording is given the checksum of the lab without it.
-        const QString tests = testclass::sourcePath("tests/raftcore/outside/");
+        const QString tests = testclass::sourcePath("tests/app/addons/outside/");
         QFile source(tests + "golab/lab/src/timed/raft.go");
         QVERIFY(source.copy(m_settings->folder.filePath("raft.go")) && source.open(QIODevice::ReadOnly));
         const std::string checksum =

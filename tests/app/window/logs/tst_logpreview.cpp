@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "app/window/logs/logpreview.h"
-#include "app/window/logs/sourceviewer.h"
+#include "app/addons/import/window/logpreview.h"
+#include "app/addons/import/window/sourceviewer.h"
 #include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 

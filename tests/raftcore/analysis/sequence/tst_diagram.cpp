@@ -247,7 +247,7 @@ private Q_SLOTS:
 
     void itWorksOnRecordingsOfOtherPrograms()
     {
-        const QDir folder(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings"));
+        const QDir folder(testclass::sourcePath("tests/app/addons/outside/diagnosis/recordings"));
         const QStringList files = folder.entryList({"*.raftlog.gz"});
         std::size_t arrows = 0;
         for (qsizetype i = 0; i < files.size(); i += testclass::triesEverySeed() ? 1 : 12) {

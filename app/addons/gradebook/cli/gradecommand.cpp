@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: MIT
+#include "app/addons/gradebook/cli/gradeprinting.h"
+#include "app/cli/commandfiles.h"
+#include "app/cli/publishcommands.h"
+#include "app/cli/scenariocommand.h"
+#include "app/cli/terminal.h"
+#include "app/support/commandline.h"
+#include "app/support/console.h"
+#include "app/support/progress.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
+#include "raftcore/files/output.h"
+#include "raftcore/jobs/parallel.h"
+#include "raftcore/text/shellword.h"
+
+#include <QFileInfo>
+
+#include <numeric>
+#include <thread>
+
+namespace cli {
+
+using namespace Qt::StringLiterals;
+using namespace raft::gradebook;
+using app::Usage;
+
+namespace {
+
+struct GradeOutput {
+    const char* option;
+    const char* suffix;
+    raft::Result<std::string> (*write)(const Gradebook&);
+    std::optional<Platform> platform{};
+};
+
+constexpr std::array gradeOutputs{
+    GradeOutput{"csv", ".csv", gradesAsCsv}, GradeOutput{"excel", ".xlsx", gradesForExcel},
+    GradeOutput{"moodle", ".csv", gradesForMoodle, Platform::Moodle},
+    GradeOutput{"canvas", ".csv", gradesForCanvas, Platform::Canvas},
+    GradeOutput{"gradescope", "results.json", gradesForGradescope, Platform::Gradescope}};
+
+int cannotGrade(const std::string& reason, int code = 2)
+{
+    Terminal::problem(app::console::oneLine(QString::fromStdString(reason)));
+    return code;
+}
+
+bool isEarlierOutput(const QString& path)
+{
+    QFile file(path);
+    const QByteArray start =
+        QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(1 << 16) : QByteArray();
+    // Canvas's own export begins like our upload, but indents its second row.
+    constexpr std::array marks{"file,student,result", "student,name,status",
+                               "ID number,Username,Email address", "xl/worksheets/sheet2.xml",
+                               "{\n    \"tests\": ["};
+    return std::ranges::any_of(marks,
+                               [first = start.left(64)](const char* mark) { return first.contains(mark); })
+        || (start.startsWith("Student,ID,SIS User ID") && start.contains("\r\nPoints Possible,"));
+}
+
+bool isGradeTable(const QString& path, const char* suffix)
+{
+    return path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive) || isEarlierOutput(path);
+}
+
+// A workbook or a class list that the lecturer made, downloaded, or saved again with changes.
+bool isLecturersTable(const QString& path)
+{
+    const QFileInfo file(path);
+    return file.isFile() && file.size() > 0 && !isEarlierOutput(path)
+        && (path.endsWith(u".xlsx", Qt::CaseInsensitive)
+            || (path.endsWith(u".csv", Qt::CaseInsensitive) && hasRosterHeader(path)));
+}
+
+void gradeFiles(Gradebook& book, raft::course::Grading how)
+{
+    app::Progress progress(GradeTr::tr("Grading"));
+    std::atomic<std::size_t> done = 0;
+    raft::parallelFor(book.files.size(), std::thread::hardware_concurrency(), [&](std::size_t k) {
+        gradeFile(book.exercises, how, book.files[k]);
+        progress.set(++done, book.files.size());
+        return true;
+    });
+}
+
+// The exercises whose numbers the lists of --only lack.
+raft::Result<std::set<std::size_t>> exercisesLeftOut(const QStringList& lists, std::size_t count)
+{
+    std::set<std::size_t> leftOut;
+    if (lists.isEmpty())
+        return leftOut;
+    for (std::size_t i = 0; i < count; ++i)
+        leftOut.insert(i);
+    for (const QString& word : lists.join(u',').split(u',')) {
+        if (word.toUInt() < 1 || word.toUInt() > count)
+            return gradeError(
+                GradeTr::tr("--only: “%1” is not the number of an exercise; expected numbers from 1 to %2")
+                    .arg(word, QString::number(count)));
+        leftOut.erase(word.toUInt() - 1);
+    }
+    return leftOut;
+}
+
+// `arguments` begin with "grade".
+QString commandWithOnly(const QStringList& arguments, const QString& list)
+{
+    QStringList words{u"raftarium-cli grade --only"_s, list};
+    const qsizetype optionsEnd = arguments.contains(u"--") ? arguments.indexOf(u"--") : arguments.size();
+    for (qsizetype i = 1; i < arguments.size(); ++i) {
+        if (i >= optionsEnd || arguments[i].section(u'=', 0, 0) != u"--only")
+            words << raft::shellWord(arguments[i]);
+        else if (!arguments[i].contains(u'='))
+            ++i;
+    }
+    return words.join(u' ');
+}
+
+raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
+{
+    const QStringList words = line.words();
+    if (words.size() < 2)
+        return raft::Error{
+            GradeTr::tr("expected an exercise, followed by submissions or folders").toStdString()};
+    auto exercises = exercisesNamed(words.first(1) + line.values(u"exercise"_s));
+    if (const auto weighed = exercises ? weigh(*exercises, line.values(u"points"_s)) : exercises.error();
+        !weighed)
+        return weighed.error();
+    auto roster = loadRoster(line.values(u"roster"_s));
+    if (!roster)
+        return roster.error();
+    Gradebook book{std::move(*exercises),       {},
+                   std::move(roster->students), std::move(roster->assignments),
+                   line.isSet(u"roster"_s),     roster->warnings};
+    const auto leftOut = exercisesLeftOut(line.values(u"only"_s), book.exercises.size());
+    if (!leftOut)
+        return leftOut.error();
+    book.leftOut = *leftOut;
+    for (const QString& word : words.mid(1)) {
+        if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
+            return readable.error();
+    }
+    QStringList ownFiles = line.values(u"roster"_s);
+    for (const GradedExercise& exercise : book.exercises)
+        ownFiles << QString::fromStdString(exercise.scenario.path);
+    for (const GradeOutput& output : gradeOutputs) {
+        if (const QString path = line.value(QLatin1String(output.option)); isGradeTable(path, output.suffix))
+            ownFiles << path;
+    }
+    auto files = filesToGrade(words.mid(1), ownFiles);
+    if (!files)
+        return files.error();
+    book.files = std::move(*files);
+    if (book.files.empty() && !line.isSet(u"gradescope"_s))
+        return raft::Error{GradeTr::tr("there are no submissions in “%1”").arg(words[1]).toStdString()};
+    return book;
+}
+
+int checkFiles(const app::CommandLine& line, const Gradebook& book)
+{
+    CommandFiles files(isForced(line));
+    bool areTables = true;
+    for (const GradeOutput& output : gradeOutputs) {
+        const QString option = QLatin1String(output.option);
+        areTables = areTables && (!line.isSet(option) || isGradeTable(line.value(option), output.suffix));
+    }
+    // Any file can be a student's upload, even a damaged one or one in the wrong format.
+    files.recognizeInputs([areTables](const ExistingFile&) { return !areTables; });
+    for (const GradedExercise& exercise : book.exercises)
+        addScenarioInput(files, exercise.scenario);
+    for (const QString& path : line.words().mid(1) + line.values(u"roster"_s))
+        files.protectInput(path.toStdString());
+    for (const GradedFile& file : book.files) {
+        if (!file.contents || QFileInfo::exists(QString::fromStdString(file.path)))
+            files.protectInput(file.path); // An unreadable file in a folder gets a row.
+    }
+    for (const GradeOutput& output : gradeOutputs) {
+        if (line.isSet(QLatin1String(output.option)))
+            files.addOutput(line.value(QLatin1String(output.option)).toStdString());
+    }
+    if (const int code = files.check(line.isSet(u"json"_s)); code != 0 || isForced(line))
+        return code;
+    for (const GradeOutput& output : gradeOutputs) {
+        if (const QString path = line.value(QLatin1String(output.option)); isLecturersTable(path))
+            return cannotGrade(
+                raft::files::cannotWrite(
+                    path.toStdString(),
+                    GradeTr::tr(
+                        "that would overwrite a table of your own; choose another name, or add --force")
+                        .toStdString())
+                    .message);
+    }
+    return 0;
+}
+
+// Warnings go to standard error, so that they are seen when the tables go to a file.
+void report(Gradebook& book, const app::CommandLine& line)
+{
+    std::vector<Platform> platforms;
+    for (const GradeOutput& output : gradeOutputs) {
+        if (output.platform && line.isSet(QLatin1String(output.option)))
+            platforms.push_back(*output.platform);
+    }
+    const Account account = settleAccount(book, platforms);
+    if (line.isSet(u"json"_s)) {
+        app::console::printJson(gradesAsJson(book, account));
+    } else {
+        printGrades(book);
+        print(u'\n' + account.summary.join(u'\n') + u'\n');
+    }
+    std::fflush(stdout); // Both may go to one file.
+    for (const QString& warning : account.warnings)
+        Terminal::problem(app::console::oneLine(warning));
+}
+
+} // namespace
+
+Usage gradeUsage()
+{
+    return {
+        u"raftarium-cli grade"_s,
+        u"EXERCISE FILE..."_s,
+        GradeTr::tr("Grade the submissions for an exercise."),
+        GradeTr::tr("Replays each submission against the lecturer's copy of the exercise. A course, or “all” "
+                    "for the built-in "
+                    "one, stands for its exercises, and a folder or zip file for all files in it. Each file "
+                    "gets a row: solved, "
+                    "unsolved, forbidden, changed, damaged, unsupported or over-limit. It counts for the "
+                    "student who sent it, "
+                    "and a warning names each file whose points are not in the upload.\n"
+                    "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a "
+                    "missing file or a damaged download, 3 = the table could not be written."),
+        {{GradeTr::tr("Options"),
+          {{u"exercise"_s, u"EXERCISE"_s, GradeTr::tr("Grade this exercise too. You can repeat the option.")},
+           {u"points"_s, u"LIST"_s,
+            GradeTr::tr("The points for the goal and for each question, such as 8,1,1. Repeat it for each "
+                        "exercise. The default is 1 each.")},
+           {u"roster"_s, u"CSV"_s,
+            GradeTr::tr("The class list, as CSV. Adds a table with one row per student, which --csv then "
+                        "writes. Repeat it for each section.")},
+           {u"regrade"_s,
+            {},
+            GradeTr::tr("Accept submissions that were made for another goal, other limits or other allowed "
+                        "commands.")},
+           {u"csv"_s, u"FILE"_s, GradeTr::tr("Also write the table to this file as CSV.")},
+           {u"excel"_s, u"FILE"_s, GradeTr::tr("Write both tables as an .xlsx workbook.")},
+           {u"moodle"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for Moodle's grade import.")},
+           {u"canvas"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for the Canvas gradebook.")},
+           {u"only"_s, u"LIST"_s,
+            GradeTr::tr("Put only these exercises into the uploads for Moodle and Canvas. They are numbered "
+                        "in order, "
+                        "as in 1,3.")},
+           {u"gradescope"_s, u"FILE"_s,
+            GradeTr::tr("Write Gradescope's results.json for one student's files.")},
+           {u"json"_s, {}, GradeTr::tr("Print the table as JSON.")},
+           forceOption()}}},
+        {u"raftarium-cli grade e01 ada.json"_s, u"raftarium-cli grade e01 submissions --csv grades.csv"_s,
+         u"raftarium-cli grade e01 ada.json alan.json --json"_s}};
+}
+
+int runGrade(const QStringList& arguments)
+{
+    app::CommandLine line(gradeUsage());
+    if (const auto read = line.read(arguments); !read)
+        return cannotGrade(read.error().message);
+    raft::Result<Gradebook> book = gradebookFor(line);
+    if (!book)
+        return cannotGrade(book.error().message);
+    if (const int code = checkFiles(line, *book); code != 0)
+        return code;
+    gradeFiles(*book,
+               line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
+                                        : raft::course::Grading::AsHandedOut);
+    book->commandWithOnly = [&arguments](const QString& list) { return commandWithOnly(arguments, list); };
+    findOwners(*book);
+    findStrays(*book);
+    report(*book, line);
+    for (const GradeOutput& output : gradeOutputs) {
+        if (!line.isSet(QLatin1String(output.option)))
+            continue;
+        const raft::Result<std::string> bytes = output.write(*book);
+        const auto written = bytes
+            ? raft::files::writeFile(line.value(QLatin1String(output.option)).toStdString(), *bytes)
+            : bytes.error();
+        if (!written)
+            return cannotGrade(written.error().message, 3);
+    }
+    return 0;
+}
+
+} // namespace cli

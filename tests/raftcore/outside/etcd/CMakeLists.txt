@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: MIT
-raftarium_test(tst_etcd SOURCES tst_etcd.cpp LINK raftcore_outside raftcore_check LABELS etcd TIMEOUT 400)

@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: MIT
-raftarium_test(tst_styles SOURCES tst_styles.cpp LINK raftcore_observe raftcore_check LABELS outside)
