@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: MIT
-add_subdirectory(addons)
 add_subdirectory(support)
 add_subdirectory(cli)
 add_subdirectory(window)
 add_subdirectory(page)
+if(RAFTARIUM_ADDONS)
+  add_subdirectory(addons)
+endif()
 
 foreach(program raftarium raftarium-cli)
   target_link_libraries(${program} PRIVATE raftarium_own_runtime)

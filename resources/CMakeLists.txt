@@ -27,10 +27,12 @@ install(FILES icons/raftarium.svg DESTINATION ${data}/icons/hicolor/scalable/app
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE icons/LICENSE.tabler DESTINATION ${data}/doc/raftarium)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME raftarium-cli)
-install(FILES raftarium.lua DESTINATION ${data}/raftarium)
 install(FILES ${PROJECT_BINARY_DIR}/share/raftarium/engine.wasm DESTINATION share/raftarium OPTIONAL) # see app/page
-install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/examples)
-install(DIRECTORY examples/gradescope DESTINATION ${data}/doc/raftarium/examples USE_SOURCE_PERMISSIONS)
+if(RAFTARIUM_ADDONS)
+  install(FILES raftarium.lua DESTINATION ${data}/raftarium)
+  install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/examples)
+  install(DIRECTORY examples/gradescope DESTINATION ${data}/doc/raftarium/examples USE_SOURCE_PERMISSIONS)
+endif()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
 
 if(PROJECT_IS_TOP_LEVEL AND LINUX)

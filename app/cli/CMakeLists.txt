@@ -53,11 +53,8 @@ raftarium_library(app_cli COLD
     whycommand.cpp whycommand.h
     whytext.cpp whytext.h
     tr.h
-  LINK app_support raftcore_narration addon_diagnosis raftcore_harm raftcore_odds raftcore_soak raftcore_scenario raftcore_cluster raftcore_check addon_export raftcore_trace Qt6::Core)
+  LINK app_page app_support raftcore_narration raftcore_why raftcore_harm raftcore_odds raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli
   SOURCES
     main.cpp
   LINK app_cli raftarium_translations)
-file(GLOB addon_commands ../addons/*/cli/*.cpp)
-target_sources(app_cli PRIVATE ${addon_commands})
-target_link_libraries(app_cli PUBLIC app_page addon_gradebook addon_import)

@@ -7,9 +7,7 @@ namespace cli {
 
 app::Usage scenarioExportUsage();
 app::Usage scenarioHandoutUsage();
-app::Usage gradeUsage();
 int runScenarioExport(const QStringList& arguments);
 int runScenarioHandout(const QStringList& arguments);
-int runGrade(const QStringList& arguments);
 
 } // namespace cli

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/subcommands.h"
 
-#include "app/addons/outside/cli/examcommand.h"
-#include "app/addons/outside/cli/outsidecommand.h"
 #include "app/cli/breakcommand.h"
 #include "app/cli/experimentcommand.h"
 #include "app/cli/exportcommand.h"
+#include "app/cli/extensions.h"
 #include "app/cli/help/helpcommand.h"
 #include "app/cli/labcommand.h"
 #include "app/cli/livecommand.h"
@@ -25,13 +24,7 @@ namespace cli {
 
 namespace {
 
-struct Subcommand {
-    QStringView name;
-    app::Usage (*usage)();
-    int (*run)(const QStringList& arguments);
-};
-
-constexpr Subcommand subcommands[] = {
+constexpr Subcommand ownCommands[] = {
     {u"live", liveUsage, runLive},
     {u"lab", labUsage, runLab},
     {u"why", whyUsage, runWhy},
@@ -40,32 +33,33 @@ constexpr Subcommand subcommands[] = {
     {u"soak", soakUsage, runSoak},
     {u"search", searchUsage, runSearch},
     {u"experiment", experimentUsage, runExperiment},
-    {u"exam", examUsage, runExam},
-    {u"tap", tapUsage, runTap},
-    {u"exec", execUsage, runExec},
-    {u"etcd", etcdUsage, runEtcd},
     {u"scenario list", scenarioListUsage, runScenarioList},
     {u"scenario run", scenarioRunUsage, runScenarioRun},
     {u"scenario check", scenarioCheckUsage, runScenarioCheck},
     {u"scenario export", scenarioExportUsage, runScenarioExport},
     {u"scenario handout", scenarioHandoutUsage, runScenarioHandout},
-    {u"grade", gradeUsage, runGrade},
     {u"trace check", traceCheckUsage, runTraceCheck},
     {u"trace stats", traceStatsUsage, runTraceStats},
     {u"trace compare", traceCompareUsage, runTraceCompare},
     {u"trace replay", traceReplayUsage, runTraceReplay},
     {u"trace merge", traceMergeUsage, runTraceMerge},
     {u"trace export", traceExportUsage, runExport},
-    {u"trace import", traceImportUsage, runImport},
-    {u"help", helpUsage, runHelp},
 };
+
+std::vector<Subcommand> subcommands()
+{
+    std::vector<Subcommand> all(std::begin(ownCommands), std::end(ownCommands));
+    all.insert(all.end(), extensions().commands.begin(), extensions().commands.end());
+    all.push_back({u"help", helpUsage, runHelp});
+    return all;
+}
 
 // Options may come before the subcommand, as in "scenario --variant standard run 8".
 QString subcommandIn(const QStringList& arguments)
 {
     if (!arguments.value(1).startsWith(u'-'))
         return arguments.value(1);
-    for (const Subcommand& each : subcommands) {
+    for (const Subcommand& each : subcommands()) {
         app::CommandLine line(each.usage());
         (void)line.parse(arguments); // the command itself reports errors
         if (QString word = line.positionalArguments().value(0);
@@ -80,7 +74,7 @@ int unknownCommand(const QString& family, const QString& word)
     QStringList names = subcommandsOf(family);
     if (family.isEmpty()) {
         names << QStringLiteral("--version");
-        for (const Subcommand& each : subcommands)
+        for (const Subcommand& each : subcommands())
             names << each.name.toString();
     }
     const QString program = QStringLiteral("raftarium-cli %1").arg(family).trimmed();
@@ -94,7 +88,7 @@ int unknownCommand(const QString& family, const QString& word)
 std::vector<app::Usage> allUsages()
 {
     std::vector<app::Usage> usages;
-    for (const Subcommand& each : subcommands)
+    for (const Subcommand& each : subcommands())
         usages.push_back(each.usage());
     return usages;
 }
@@ -107,7 +101,7 @@ QString commandOf(const app::Usage& usage)
 QStringList subcommandsOf(const QString& family)
 {
     QStringList words;
-    for (const Subcommand& each : subcommands) {
+    for (const Subcommand& each : subcommands()) {
         const QStringList parts = each.name.toString().split(u' ');
         if (family.isEmpty())
             words << parts[0];
@@ -127,7 +121,7 @@ int runCommand(const QStringList& arguments)
     }
     const QString family = subcommandsOf(first).isEmpty() ? QString() : first;
     const QString word = family.isEmpty() ? first : subcommandIn(arguments);
-    for (const Subcommand& each : subcommands) {
+    for (const Subcommand& each : subcommands()) {
         if (!word.contains(u' ') && each.name == QString(family + u' ' + word).trimmed())
             return each.run(arguments);
     }

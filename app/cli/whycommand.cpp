@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/whycommand.h"
 
-#include "app/addons/outside/diagnosis/failure.h"
-#include "app/addons/outside/diagnosis/ledger.h"
+#include "app/cli/extensions.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
 #include "app/cli/whytext.h"
@@ -10,7 +9,9 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "app/support/units.h"
+#include "raftcore/analysis/why/diagnoser.h"
 #include "raftcore/analysis/why/ending.h"
+#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/scenario/saved/savedrun.h"
@@ -149,11 +150,11 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     ui::why::Answer answer;
     bool hasWarning = false;
     if (ui::why::isDiagnosable(run->header()) && std::holds_alternative<std::monostate>(*subject)) {
-        answer = ui::why::answerOrDiagnose(ui::why::aboutFailure(state, *run), evidence);
-        hasWarning = ui::why::readAhead(memory, *run, state.n).firstUnconfirmed.has_value();
+        answer = ui::why::diagnoser().answer(ui::why::aboutFailure(state, *run), evidence);
+        hasWarning = ui::why::diagnoser().hasWarning(evidence);
     }
     if (answer.findings.empty() && !hasWarning)
-        answer = ui::why::explain(evidence, *subject, choice, ui::why::answerOrDiagnose).answer;
+        answer = ui::why::explain(evidence, *subject, choice, ui::why::diagnoser().answer).answer;
     if (arguments.isJson) {
         app::console::printJson(answerJson(answer, evidence));
         return raft::Ok{};
@@ -205,9 +206,8 @@ int runWhy(const QStringList& arguments)
     const auto recording = readRecording(parsed->path);
     if (!recording) {
         const bool mayBeLog = QFileInfo(parsed->path).isFile() && !parsed->path.contains(u".raftlog");
-        const QString advice =
-            Tr::tr("Convert the log of another program with raftarium-cli trace import first.");
-        return fail({recording.error().message + (mayBeLog ? '\n' + advice.toStdString() : "")}, 3);
+        const QString advice = mayBeLog ? extensions().adviceForOtherFiles : QString();
+        return fail({recording.error().message + (advice.isEmpty() ? "" : '\n' + advice.toStdString())}, 3);
     }
     if (!recording->remark.empty())
         Terminal::problem(QString::fromStdString(recording->remark));

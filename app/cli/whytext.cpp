@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/whytext.h"
 
-#include "app/addons/outside/diagnosis/failure.h"
 #include "app/cli/tr.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/diagnoser.h"
+#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/scenario/library.h"
 
@@ -54,7 +55,7 @@ QJsonArray numbersJson(const std::vector<std::uint64_t>& numbers)
     return all;
 }
 
-QJsonValue placeJson(const std::optional<ui::why::observed::CodePlace>& place)
+QJsonValue placeJson(const std::optional<ui::why::program::CodePlace>& place)
 {
     if (!place)
         return {};
@@ -130,7 +131,7 @@ QJsonArray findingsJson(const std::vector<ui::why::Finding>& findings)
     QJsonArray all;
     for (const ui::why::Finding& finding : findings) {
         ui::Text evidence;
-        for (const ui::why::observed::Claim& claim : finding.claims)
+        for (const ui::why::program::Claim& claim : finding.claims)
             ui::why::addSentence(evidence, claim.text);
         all.append(
             QJsonObject{{QStringLiteral("code"), QString::fromStdString(finding.code)},
@@ -153,7 +154,7 @@ Diagnosis diagnose(const raft::trace::ClusterState& state, raft::Time now, const
                    const raft::index::RunIndex& index, ui::why::Memory* memory)
 {
     const ui::why::Evidence evidence(state, now, run, index, memory);
-    const ui::why::Answer answer = ui::why::answerOrDiagnose(ui::why::aboutFailure(state, run), evidence);
+    const ui::why::Answer answer = ui::why::diagnoser().answer(ui::why::aboutFailure(state, run), evidence);
     return {answer.findings, answerLines(answer, evidence).mid(1)};
 }
 
@@ -188,7 +189,7 @@ void tellWhyStuck(Terminal& terminal, const std::optional<ui::why::Question>& qu
     const raft::index::RunIndex index = ui::indexOf(run);
     ui::why::Evidence evidence(state, now, run, index);
     evidence.prover = ui::why::proverFor(run);
-    QStringList lines = answerLines(ui::why::answerOrDiagnose(*question, evidence), evidence);
+    QStringList lines = answerLines(ui::why::diagnoser().answer(*question, evidence), evidence);
     lines.first() = Tr::tr("The run ended stuck. %1", "a question").arg(lines.first());
     for (const QString& line : std::as_const(lines))
         terminal.line(line);

@@ -10,7 +10,6 @@ raftarium_library(app_support COLD
     datacenteroptions.cpp
     keyfile.cpp
     keyfile.h
-    outsideoptions.cpp
     progress.cpp
     recorder.cpp
     recorder.h
@@ -23,4 +22,4 @@ raftarium_library(app_support COLD
     usage.cpp
     windowusage.cpp
     tr.h
-  LINK raftcore_saved addon_exam addon_outside raftcore_cluster raftcore_trace raftcore_check Qt6::Core)
+  LINK raftcore_saved raftcore_jobs raftcore_scenario raftcore_cluster raftcore_trace raftcore_check Qt6::Core)

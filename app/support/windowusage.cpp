@@ -2,7 +2,6 @@
 #include "app/support/windowusage.h"
 
 #include "app/support/datacenteroptions.h"
-#include "app/support/outsideoptions.h"
 
 #include <QCoreApplication>
 
@@ -16,12 +15,17 @@ struct WindowTr {
 
 } // namespace
 
+std::function<void(Usage&)>& windowUsageExtension()
+{
+    static std::function<void(Usage&)> added;
+    return added;
+}
+
 Usage windowUsage()
 {
     OptionGroup cluster{
         WindowTr::tr("New cluster"),
-        {{QStringLiteral("nodes"), QStringLiteral("N"),
-          WindowTr::tr("Number of nodes, 1 to 50. With --exec and --etcd, the default is 3."),
+        {{QStringLiteral("nodes"), QStringLiteral("N"), WindowTr::tr("Number of nodes, 1 to 50."),
           QStringLiteral("5")},
          {QStringLiteral("lab"),
           {},
@@ -56,27 +60,6 @@ Usage windowUsage()
                                 WindowTr::tr("Play a scenario file, or a lesson by name or number.")}},
                               {{QStringLiteral("variant"), QStringLiteral("NAME"),
                                 WindowTr::tr("The variant of the scenario, such as one with a rule off.")}}};
-    OptionGroup outside{
-        WindowTr::tr("Your own Raft"),
-        {{QStringLiteral("exam"),
-          {},
-          WindowTr::tr("Watch the exam of the lab in this directory, or of the program after --.")},
-         {QStringLiteral("tap"),
-          {},
-          WindowTr::tr("Watch the tests of an MIT 6.5840 lab. The command follows --.")},
-         {QStringLiteral("exec"), QStringLiteral("FILE"),
-          WindowTr::tr("Run nodes that speak Maelstrom's protocol. The program's arguments follow --.")},
-         {QStringLiteral("etcd"),
-          {},
-          WindowTr::tr("Run real etcd members. Another etcd program and its options may follow --.")}}};
-    const OptionGroup shared = outsideOptions();
-    for (const std::vector<Option>* options : {&shared.common, &shared.more}) {
-        for (const Option& option : *options)
-            (option.name == u"play" || option.name == u"until-failure" ? outside.common : outside.more)
-                .push_back(option);
-    }
-    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}}))
-        outside.more.push_back(option);
     const OptionGroup window{
         WindowTr::tr("Window"),
         {{QStringLiteral("theme"),
@@ -93,18 +76,21 @@ Usage windowUsage()
          {QStringLiteral("size"), QStringLiteral("WxH"),
           WindowTr::tr("Size of the window, such as 1440x900.")},
          {QStringLiteral("version|v"), {}, WindowTr::tr("Show the version.")}}};
-    return {QStringLiteral("raftarium"),
-            QStringLiteral("[FILE...] [-- PROGRAM...]"),
-            WindowTr::tr("A real Raft cluster in a window: watch it, break it, understand it."),
-            WindowTr::tr("A FILE is a recording, a log, a lesson, an exercise, a submission or a folder.\n"
-                         "In the window, Space plays or pauses, and the Help menu lists the other "
-                         "shortcuts.\n"
-                         "The exit status is 0 when the window is closed, 1 if there is no display, and 2 "
-                         "for invalid arguments."),
-            {cluster, lessons, outside, window},
-            {QStringLiteral("raftarium --nodes 7 --rules production"),
-             QStringLiteral("raftarium --scenario figure-8"),
-             QStringLiteral("raftarium --tap -- go test -run 3A")}};
+    Usage usage{
+        QStringLiteral("raftarium"),
+        QStringLiteral("[FILE...]"),
+        WindowTr::tr("A real Raft cluster in a window: watch it, break it, understand it."),
+        WindowTr::tr("A FILE is a recording, a log, a lesson, an exercise, a submission or a folder.\n"
+                     "In the window, Space plays or pauses, and the Help menu lists the other "
+                     "shortcuts.\n"
+                     "The exit status is 0 when the window is closed, 1 if there is no display, and 2 "
+                     "for invalid arguments."),
+        {cluster, lessons, window},
+        {QStringLiteral("raftarium --nodes 7 --rules production"),
+         QStringLiteral("raftarium --scenario figure-8")}};
+    if (windowUsageExtension())
+        windowUsageExtension()(usage);
+    return usage;
 }
 
 } // namespace app

@@ -7,7 +7,6 @@ raftarium_library(app_window COLD
     common/complaint.cpp common/complaint.h
     common/filedialogs.cpp common/filedialogs.h
     common/languages.cpp common/languages.h
-    common/settingstext.cpp common/settingstext.h
     common/startoptions.cpp common/startoptions.h
     common/storesettings.cpp common/storesettings.h
     common/tr.h
@@ -37,6 +36,7 @@ raftarium_library(app_window COLD
     layout/docktabs.cpp layout/docktabs.h
     layout/earlierlayout.cpp layout/earlierlayout.h
     layout/footer.cpp layout/footer.h
+    layout/onscreen.cpp layout/onscreen.h
     layout/panels.cpp layout/panels.h
     layout/ink.cpp layout/ink.h
     layout/presenter.cpp layout/presenter.h
@@ -46,10 +46,6 @@ raftarium_library(app_window COLD
     layout/stage.cpp layout/stage.h
     layout/viewpointcontroller.cpp layout/viewpointcontroller.h
     layout/workspaces.cpp layout/workspaces.h
-
-    ../addons/import/window/logopener.cpp ../addons/import/window/logopener.h
-    ../addons/import/window/logpreview.cpp ../addons/import/window/logpreview.h
-    ../addons/import/window/sourceviewer.cpp ../addons/import/window/sourceviewer.h
 
     experiments/experimentrunner.cpp experiments/experimentrunner.h
     experiments/experimentsdialog.cpp experiments/experimentsdialog.h
@@ -69,6 +65,7 @@ raftarium_library(app_window COLD
     scenarios/challengeplayer.cpp scenarios/challengeplayer.h
     scenarios/exercisecommands.cpp scenarios/exercisecommands.h
     scenarios/exerciseplayer.cpp scenarios/exerciseplayer.h
+    scenarios/exercisestatus.cpp
     scenarios/firsttries.cpp scenarios/firsttries.h
     scenarios/harmcheck.cpp scenarios/harmcheck.h
     scenarios/keptattempts.cpp scenarios/keptattempts.h
@@ -85,6 +82,7 @@ raftarium_library(app_window COLD
     scenarios/lessonopening.cpp
     scenarios/lessonplayer.cpp scenarios/lessonplayer.h
     scenarios/lessonpositions.cpp
+    scenarios/lessonprogress.cpp
     scenarios/quizplayer.cpp scenarios/quizplayer.h
     scenarios/runcaptions.cpp scenarios/runcaptions.h
     scenarios/scenariocatalog.cpp scenarios/scenariocatalog.h
@@ -102,13 +100,12 @@ raftarium_library(app_window COLD
     runs/exporthandout.cpp
     runs/fileopener.cpp runs/fileopener.h
     runs/handouts.cpp runs/handouts.h
-    runs/labplay.cpp runs/labplay.h
     runs/lockstep.cpp runs/lockstep.h
     runs/outcomespanel.cpp runs/outcomespanel.h
-    runs/outsidecontroller.cpp runs/outsidecontroller.h
     runs/packethand.cpp runs/packethand.h
     runs/runcontroller.cpp runs/runcontroller.h
     runs/runfigures.cpp runs/runfigures.h
+    runs/sourceviewer.cpp runs/sourceviewer.h
     runs/ticket.cpp runs/ticket.h
     runs/whatif.cpp runs/whatif.h
 
@@ -139,7 +136,7 @@ raftarium_library(app_window COLD
     ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector
     ui_logs ui_votes ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
     ui_timeline ui_tuning ui_why
-    raftcore_course addon_export addon_import raftcore_index raftcore_jobs raftcore_narration addon_outside
+    raftcore_course raftcore_index raftcore_jobs raftcore_narration
     raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_odds raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)

@@ -4,9 +4,9 @@
 #include "app/window/common/startoptions.h"
 #include "app/window/endsignals.h"
 #include "app/window/common/storesettings.h"
+#include "app/window/layout/onscreen.h"
 #include "app/window/mainwindow.h"
 #include "app/window/searchpath.h"
-#include "app/addons/outside/host/child.h"
 #include "raftcore/platform/process.h"
 #include "raftcore/platform/supervisor.h"
 #include "raftcore/storage/clusterdirectory.h"
@@ -16,6 +16,7 @@
 
 #include <QApplication>
 #include <QDirIterator>
+#include <QFile>
 #include <QFontDatabase>
 #include <QLibrary>
 #include <QMessageBox>
@@ -137,9 +138,8 @@ int main(int argc, char** argv)
         closeDisplay();
     QApplication::setApplicationName(QStringLiteral("raftarium"));
     QApplication::setOrganizationName(QStringLiteral("Raftarium"));
-#if defined(Q_OS_UNIX) && !defined(Q_OS_DARWIN) // The others keep their settings in a database of the system.
-    QSettings::setDefaultFormat(app::checkedSettingsFormat());
-#endif
+    if (QFile::exists(QStringLiteral("/proc/self/fd"))) // Windows and macOS keep the settings in a database of the system.
+        QSettings::setDefaultFormat(app::checkedSettingsFormat());
     QApplication::setApplicationDisplayName(QStringLiteral("Raftarium"));
     QApplication::setApplicationVersion(QStringLiteral(RAFTARIUM_VERSION));
     QApplication::setDesktopFileName(QStringLiteral("io.github.raftarium.Raftarium"));
@@ -162,8 +162,8 @@ int main(int argc, char** argv)
         app::complain(QCoreApplication::translate("app::start", "There is no display for the window. Use raftarium-cli live to run the same cluster in a terminal."));
         return 1;
     }
-    if (const auto possible = raft::outside::checkCanRunPrograms(); options->outside && !possible) {
-        app::complain(QString::fromStdString(possible.error().message));
+    if (!options->obstacle.isEmpty()) {
+        app::complain(options->obstacle);
         return 3;
     }
     app::console::showElsewhere({});
@@ -184,14 +184,14 @@ int main(int argc, char** argv)
     if (options->size.isValid())
         window.resize(options->size); // the first layout depends on it …
     window.restoreLayout();
+    app::keepOnScreen(window);
     if (options->size.isValid())
         window.resize(options->size); // … and it wins over what was remembered
     window.show();
     // The window stands before the cluster is built, so that the first frame does not wait for sockets and disks.
-    const QSize wanted = options->size.isValid() ? options->size : window.firstSize();
-    QTimer::singleShot(0, &window, [&, wanted] {
+    QTimer::singleShot(0, &window, [&, wanted = window.size()] {
         // Before its parts knew their sizes, the window may have grown beyond what they need.
-        if (wanted.isValid() && !window.isMaximized() && !window.isFullScreen())
+        if (!window.isMaximized() && !window.isFullScreen())
             window.resize(wanted);
         window.start(*options);
         window.document().startRecovery();

@@ -5,6 +5,7 @@
 #include "app/window/bars/modebar.h"
 #include "app/window/bars/runstatus.h"
 #include "app/window/bars/topbar.h"
+#include "app/window/common/extensions.h"
 #include "app/window/common/startoptions.h"
 #include "app/window/common/storesettings.h"
 #include "app/window/document/comparison.h"
@@ -19,7 +20,6 @@
 #include "app/window/runs/experimentcontroller.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/runs/fileopener.h"
-#include "app/window/runs/outsidecontroller.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/lessoncontroller.h"
@@ -55,7 +55,6 @@
 #include <QCloseEvent>
 #include <QMenuBar>
 #include <QMessageBox>
-#include <QScreen>
 #include <QSettings>
 #include <QStatusBar>
 #include <QVBoxLayout>
@@ -104,7 +103,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     // A view needs the actions for its buttons.
     const WindowDeeds deeds = makeDeeds();
     declareClusterActions(m_context, *m_runs, deeds);
-    declareExportActions(m_actions, m_session, *m_exporter);
+    declareExportActions(m_actions, *m_exporter);
     declareEditActions(m_context);
     declareNodeActions(m_actions, m_session, deeds);
     declareMemberActions(m_actions, m_session);
@@ -136,9 +135,9 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
     connect(findChild<ui::CostsPanel*>(), &ui::CostsPanel::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
     connect(findChild<ui::CostsPanel*>(), &ui::CostsPanel::sweepAsked, m_experiments.get(), &ExperimentController::sweep);
-    m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);
+    m_addons = extensions().attach({m_context, *m_lessons, *m_opener, *m_exporter});
     declareHelpActions(m_context, deeds);
     m_tour = std::make_unique<TourController>(m_context, *m_topBar);
     m_workspaces = std::make_unique<Workspaces>(m_context, m_lessons->presenter(),
@@ -160,7 +159,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     });
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
-    new ViewpointController(m_context, *m_messages, this);
+    new ViewpointController(m_context, this);
     makeMenus(m_context, *m_opener);
     auto* modes = new ModeBar(m_session, m_actions, *this);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, modes] {
@@ -197,7 +196,6 @@ WindowDeeds MainWindow::makeDeeds()
 {
     WindowDeeds deeds;
     deeds.open = [this] { m_opener->choose(); };
-    deeds.anotherRun = [this] { m_opener->chooseAnotherRun(); };
     deeds.areFatesMarked = [this] { return m_logs != nullptr && m_logs->marksFates(); };
     deeds.openLink = [this] { openLink(QGuiApplication::clipboard()->text()); };
     deeds.copyLink = [this] { m_runs->copyLink(); };
@@ -235,8 +233,8 @@ void MainWindow::start(const StartOptions& options)
         openScenario(options.scenario, options.variant);
     else if (!options.recording.isEmpty())
         open(QStringList(options.recording) + options.moreFiles);
-    else if (options.outside)
-        m_outside->start(*options.outside, options.exam);
+    else if (options.added.has_value())
+        m_addons->start(options.added);
     else
         m_runs->start(options, m_tour->bar());
     if (m_tour->bar().offersStart() && !hasBeenHere() && !Syllabus::hasKeptPlace())
@@ -394,7 +392,7 @@ void MainWindow::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange) {
         m_lessons->retranslate();
         m_undo.refresh();
-        m_outside->refresh();
+        m_addons->retranslate();
         m_status->retranslate();
         refreshStatus();
     }
@@ -416,12 +414,6 @@ void MainWindow::restoreLayout()
     m_context.picture.load(settings);
     m_logs->load(settings);
     m_charts->load(settings);
-}
-
-QSize MainWindow::firstSize() const
-{
-    constexpr QSize frame(16, 56); // The window manager adds a title bar and borders, whose size is not known yet.
-    return hasBeenHere() ? QSize() : QSize(usualWidth, usualHeight).boundedTo(screen()->availableSize() - frame);
 }
 
 void MainWindow::saveLayout()

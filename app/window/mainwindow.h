@@ -33,9 +33,9 @@ class ExperimentController;
 class Exporter;
 class FileOpener;
 class LessonController;
-class OutsideController;
 class TopBar;
 class TourController;
+class WindowAddons;
 class Workspaces;
 struct StartOptions;
 struct WindowDeeds;
@@ -62,7 +62,6 @@ public:
     // One that comes with the program, by its name or number, or a file; empty variant: the standard one.
     void openScenario(const QString& nameOrPath, const QString& variant);
     void restoreLayout(); // as the person left it
-    QSize firstSize() const; // of a window that was never left; else invalid
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -102,8 +101,8 @@ private:
     std::unique_ptr<BookmarkController> m_bookmarks;
     std::unique_ptr<LessonController> m_lessons;
     std::unique_ptr<ExperimentController> m_experiments;
-    std::unique_ptr<OutsideController> m_outside;
     std::unique_ptr<FileOpener> m_opener;
+    std::unique_ptr<WindowAddons> m_addons;
     std::unique_ptr<TourController> m_tour;
     std::unique_ptr<Workspaces> m_workspaces;
     TopBar* m_topBar = nullptr;

@@ -8,7 +8,7 @@
 #include "app/window/document/comparison.h"
 #include "app/window/layout/showpanel.h"
 #include "app/window/layout/stage.h"
-#include "app/addons/import/window/sourceviewer.h"
+#include "app/window/runs/sourceviewer.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/runs/exporter.h"
@@ -126,12 +126,13 @@ void MainWindow::makePanels()
     m_legend = new ui::Legend(m_session, m_context.picture, m_themes);
     m_logs = new ui::LogsView(m_session, m_themes);
     m_messages = new ui::SpaceTimePanel(m_session, m_themes);
+    m_charts = new ui::ChartsView(m_session, m_themes);
     auto* task = new QWidget;
     task->setLayout(&m_context.task);
     m_context.task.setContentsMargins(0, 0, 0, 0);
     task->setMinimumSize(200, 90); // What it holds must not resize the panels.
 
-    // Tabs, the Panels menu and the keyboard follow the order of this table.
+    // Tabs and the keyboard follow the order of this table.
     const std::vector<PanelSpec> table{
         {"faults", QT_TRANSLATE_NOOP("app::Panels", "Faults"), new ui::FaultsPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {}, {},
          new ui::ActiveFaults(m_session, m_themes)},
@@ -152,18 +153,15 @@ void MainWindow::makePanels()
         {"clients", QT_TRANSLATE_NOOP("app::Panels", "Clients"), new ui::ClientsPanel(m_session, m_themes), RightOrLeft, Scroll::WhenLow, {Faults, Analyze}},
         {"state", QT_TRANSLATE_NOOP("app::Panels", "State"), new ui::StatePanel(m_session, m_themes), RightOrLeft, Scroll::WhenLow, {Analyze},
          Qt::CTRL | Qt::SHIFT | Qt::Key_M, unless(Known::StateMachine, QT_TR_NOOP("The state machines of this run are unknown."))},
-        // It stands opposite Events and Why, because it shows what is clicked there.
+        // Outside Analyze, it stands opposite Events and Why, because it shows what is clicked there.
         {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), Left, Scroll::Never, {Analyze}},
         {"page", QT_TRANSLATE_NOOP("app::Panels", "Raft on a page"), new ui::PageView(m_session, m_themes), LowerRight, Scroll::Never, {}, Qt::CTRL | Qt::Key_P},
-        {"charts", QT_TRANSLATE_NOOP("app::Panels", "Charts"), new ui::ChartsView(m_session, m_themes), Bottom, Scroll::Never, {Analyze}},
-        {"spacetime", QT_TRANSLATE_NOOP("app::Panels", "Messages"), holderOf(m_messages), Bottom, Scroll::Never, {Analyze},
-         Qt::CTRL | Qt::Key_T},
         {"time", QT_TRANSLATE_NOOP("app::Panels", "Timeline"), makeTimeline(), Bottom, Scroll::Never, {Learn, Faults, Analyze}},
     };
     for (const PanelSpec& spec : table)
         m_panels.add(spec);
     Stage* stage = &m_context.stage;
-    stage->setUp({&m_context.picture, m_logs, m_votes, m_messages}, m_branches->comparison());
+    stage->setUp({&m_context.picture, m_logs, m_votes, m_messages, m_charts}, m_branches->comparison());
     m_document.setStage({[stage] { return Stage::nameOf(stage->chosen()); }, [stage](const QString& name) { stage->choose(Stage::named(name)); }});
 
     const QString packets = QStringLiteral("packets");
@@ -181,7 +179,6 @@ void MainWindow::makePanels()
 void MainWindow::connectPanels()
 {
     ui::ClusterView* picture = &m_context.picture;
-    m_charts = findChild<ui::ChartsView*>();
     auto* why = findChild<ui::WhyView*>();
     auto* rules = findChild<ui::RulesPanel*>();
     auto* inspector = findChild<ui::InspectorView*>();

@@ -79,8 +79,8 @@ std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
                                                         witness::panic, witness::race},
                                              seen.what)
         > 0;
-    const std::optional<why::observed::CodePlace> place =
-        hasPlace ? why::observed::parsePlace(seen.text) : std::nullopt;
+    const std::optional<why::program::CodePlace> place =
+        hasPlace ? why::program::parsePlace(seen.text) : std::nullopt;
     if (!place || place->line == 0)
         return std::nullopt;
     return probed::Path{

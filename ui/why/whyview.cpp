@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whyview.h"
 
+#include "raftcore/analysis/why/diagnoser.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
-#include "app/addons/outside/diagnosis/failure.h"
-#include "app/addons/outside/diagnosis/programcauses.h"
 #include "ui/session/session.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -92,9 +91,9 @@ void WhyView::refresh(bool anew)
         const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
         evidence.prover = [&](const why::Hypothesis& hypothesis) { return m_proofs.proofOf(hypothesis, m_session.trace(), ofProgram, m_session.isRunning()); };
-        why::Explanation told = why::explain(evidence, m_session.selected(), m_chosen ? why::Choice(*m_chosen) : why::Choice(), why::answerOrDiagnose);
+        why::Explanation told = why::explain(evidence, m_session.selected(), m_chosen ? why::Choice(*m_chosen) : why::Choice(), why::diagnoser().answer);
         if (ofProgram && !told.questions.empty())
-            why::tellProgramCauses(evidence, told.answer);
+            why::diagnoser().addCauses(evidence, told.answer);
         m_answerTook = m_sinceAnswer.elapsed();
         const bool isAsBefore = told.answer == m_answer && std::ranges::equal(told.questions, m_questions, [](const why::Question& a, const why::Question& b) { return a.ask == b.ask && a.about == b.about; });
         m_questions = std::move(told.questions);

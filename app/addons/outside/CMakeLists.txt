@@ -11,3 +11,4 @@ qt_add_resources(addon_outside tap PREFIX /tap BASE ${CMAKE_CURRENT_SOURCE_DIR}/
 add_subdirectory(etcd)
 add_subdirectory(exam)
 add_subdirectory(diagnosis)
+add_subdirectory(options)

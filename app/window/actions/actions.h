@@ -26,7 +26,7 @@ struct WindowContext;
 
 // What actions ask of views and controllers that are made after them.
 struct WindowDeeds {
-    std::function<void()> open, anotherRun, openLink, copyLink, append, partition, resetLayout, saveLayout;
+    std::function<void()> open, openLink, copyLink, append, partition, resetLayout, saveLayout;
     std::function<void(const raft::NodeId&)> appendAt, inspect, pinTimeout, whyNode;
     std::function<bool()> areFatesMarked;
     std::function<QString()> entryOfTurn; // that a lesson asks the student to append now; empty if none
@@ -37,7 +37,7 @@ void choosePin(const WindowContext& context, const raft::NodeId& node);
 
 // These declare everything that the user can do, in one registry.
 void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds);
-void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Exporter& exporter);
+void declareExportActions(ui::ActionRegistry& registry, Exporter& exporter);
 void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareNamesAction(const WindowContext& context);

@@ -119,13 +119,11 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
             return context.keeper.isLab() ? std::nullopt : std::optional(Tr::tr("Only a run in the Lab can be repeated from a link."));
         })
         .does(deeds.copyLink);
-    menu.action("cluster.anotherRun", "list")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Choose another run…"), QT_TRANSLATE_NOOP("app::actions", "Reads the imported log again and lists its tests."))
-        .unless([&session] { return session.header().sources.empty() ? std::optional(Tr::tr("No imported log is open.")) : std::nullopt; })
-        .does(deeds.anotherRun);
     menu.action("cluster.save", "database")
         .words(QT_TRANSLATE_NOOP("app::actions", "Save cluster…"), QT_TRANSLATE_NOOP("app::actions", "Copies the disks of all nodes to a directory that you can open later."))
-        .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
+        .unless([&session, &runs, recording = needsCluster(session)]() -> std::optional<QString> {
+            if (runs.isSaving())
+                return Tr::tr("The cluster is already being saved.");
             if (session.isLab())
                 return Tr::tr("The Lab's disks are simulated and cannot be saved. Save the run instead.");
             if (session.hasCluster() && !session.header().knows(raft::trace::Known::Disks))

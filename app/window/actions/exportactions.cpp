@@ -5,19 +5,13 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/tr.h"
 #include "app/window/runs/exporter.h"
-#include "app/addons/export/formats.h"
-#include "ui/session/session.h"
 
 namespace app {
 
-void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Exporter& exporter)
+void declareExportActions(ui::ActionRegistry& registry, Exporter& exporter)
 {
     const ActionMenu menu(registry, "cluster/exports", QT_TRANSLATE_NOOP("app::actions", "Export"));
-    const Forbidden needsRun = [&session]() -> std::optional<QString> {
-        if (session.isReading() && !session.hasCluster())
-            return Tr::tr("Wait until the recording has been read.");
-        return session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet. Start a cluster or open a recording."));
-    };
+    const Forbidden needsRun = [&exporter] { return exporter.whyNoRun(); };
     menu.action("cluster.exportPicture", "camera")
         .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "Saves the cluster, messages, logs, votes or charts as PNG, SVG or PDF."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)})
@@ -45,22 +39,6 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Ex
         .words(QT_TRANSLATE_NOOP("app::actions", "Export run as web page…"), QT_TRANSLATE_NOOP("app::actions", "Saves the run as one HTML file that plays offline in any browser."))
         .unless(needsRun)
         .does([&] { exporter.exportPage(); });
-
-    const QHash<QString, const char*> titles{
-        {QStringLiteral("etcd-tla"), QT_TRANSLATE_NOOP("app::actions", "Export etcd TLA+ trace…")},
-        {QStringLiteral("history"), QT_TRANSLATE_NOOP("app::actions", "Export client history…")},
-        {QStringLiteral("shiviz"), QT_TRANSLATE_NOOP("app::actions", "Export ShiViz log…")},
-        {QStringLiteral("chrome-trace"), QT_TRANSLATE_NOOP("app::actions", "Export Perfetto trace…")},
-        {QStringLiteral("mermaid"), QT_TRANSLATE_NOOP("app::actions", "Export Mermaid diagram…")},
-        {QStringLiteral("plantuml"), QT_TRANSLATE_NOOP("app::actions", "Export PlantUML diagram…")},
-        {QStringLiteral("dslogs"), QT_TRANSLATE_NOOP("app::actions", "Export for dslogs…")},
-        {QStringLiteral("csv"), QT_TRANSLATE_NOOP("app::actions", "Export CSV…")},
-        {QStringLiteral("pcapng"), QT_TRANSLATE_NOOP("app::actions", "Export Wireshark capture…")}};
-    const ActionMenu tools(registry, "cluster/export", QT_TRANSLATE_NOOP("app::actions", "Export for other tools"));
-    for (const raft::trace::ExportFormat& format : raft::exportFormats()) {
-        const QString name = QString::fromStdString(std::string(format.name));
-        tools.action(QStringLiteral("export.") + name, "file-export").words(titles.value(name)).unless(needsRun).does([&exporter, name] { exporter.exportAs(name); });
-    }
 }
 
 } // namespace app

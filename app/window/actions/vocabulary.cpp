@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The words by which the palette finds commands, besides their titles.
 #include "app/window/actions/palette.h"
+#include "app/window/common/extensions.h"
 #include "app/window/common/verbplaces.h"
 #include "ui/actions/palettequery.h"
 
@@ -88,15 +89,6 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.exportTranscript",
      "transcript|markdown, export|save transcript|markdown|text|narration|events|log"},
     {"cluster.saveScenario", "export|save|create lesson"},
-    {"export.etcd-tla", "tla|etcd|ndjson, export tla|etcd|ndjson"},
-    {"export.history",
-     "jepsen|porcupine|knossos|linearizability, export jepsen|porcupine|history|json|jsonl"},
-    {"export.shiviz", "vector clock"},
-    {"export.chrome-trace", "perfetto|chrome, export perfetto|chrome"},
-    {"export.mermaid", "export sequence diagram"},
-    {"export.plantuml", "uml, export plant uml"},
-    {"export.csv", "spreadsheet|excel, export spreadsheet|excel|table|data"},
-    {"export.pcapng", "wireshark|pcap|tcpdump, export wireshark|pcap|packet, packet capture"},
     {"run.linger", "linger, dwell|wait|slow down at|on key moments|events, reading time"},
     {"cluster.rules.basic", "figure 2, paper|basic|plain|vanilla rules|raft, rule set, ruleset"},
     {"cluster.rules.figure-2", "optimized|optimised rules|raft, rule set, ruleset"},
@@ -180,7 +172,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"view.dock.logs", "log entries, commit index"},
     {"view.dock.legend", "colors|colours|symbols"},
     {"view.dock.events", "event log|list, narration, history"},
-    {"view.dock.charts", "graph|plot|metrics|statistics|stats|throughput, delay|throughput chart|graph"},
+    {"view.stage.charts", "graph|plot|metrics|statistics|stats|throughput, delay|throughput chart|graph"},
     {"view.dock.clients", "read|get|query, read|get value|key, client read, retry request"},
     {"view.dock.state", "state machine, key value, key value store, kv|keys, kv store"},
     {"view.dock.page", "paper|summary|cheatsheet|pseudocode|algorithm, cheat sheet"},
@@ -242,6 +234,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
 auto allPhrases()
 {
     std::vector<std::pair<std::string, const char*>> all(std::begin(phrasesById), std::end(phrasesById));
+    all.insert(all.end(), extensions().phrases.begin(), extensions().phrases.end());
     for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
         if (verb.synonyms)
             all.emplace_back(placeOf(verb).id, verb.synonyms);

@@ -5,8 +5,8 @@
 #include "app/support/console.h"
 #include "app/support/datacenteroptions.h"
 #include "app/support/keyfile.h"
-#include "app/support/outsideoptions.h"
 #include "app/support/windowusage.h"
+#include "app/window/common/extensions.h"
 #include "app/window/common/languages.h"
 
 #include <QCoreApplication>
@@ -38,59 +38,6 @@ std::optional<ui::ThemePreference> themeFrom(const QString& name)
     if (name == QLatin1String("system"))
         return ui::ThemePreference::System;
     return std::nullopt;
-}
-
-Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
-{
-    using raft::outside::Kind;
-    QString chosen;
-    raft::outside::Options options;
-    const Kind examined = line.positionalArguments().isEmpty() ? Kind::Tap : Kind::Exec;
-    for (const auto& [name, kind] : {std::pair("tap", Kind::Tap), {"exec", Kind::Exec}, {"etcd", Kind::Etcd}, {"exam", examined}}) {
-        if (line.isSet(QString::fromLatin1(name))) {
-            chosen = QString::fromLatin1(name);
-            options.kind = kind;
-        }
-    }
-    const bool isExam = chosen == u"exam";
-    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}})) {
-        if (!isExam && line.isSet(option.name))
-            return error(StartTr::tr("--%1: needs --exam").arg(option.name));
-    }
-    if (chosen.isEmpty()) {
-        for (const Option& option : optionsOf({{}, {}, {}, {}, {outsideOptions()}})) {
-            if (line.isSet(option.name))
-                return error(StartTr::tr("--%1: needs --tap, --exec or --etcd").arg(option.name));
-        }
-        return raft::Ok{};
-    }
-    QStringList others = QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant data-center").split(u' ');
-    if (isExam)
-        others << QStringLiteral("etcd nodes play until-failure max-runs requests").split(u' ');
-    for (const QString& name : std::as_const(others)) {
-        if (name != chosen && line.isSet(name))
-            return error(StartTr::tr("--%1: cannot be used with --%2").arg(name, chosen));
-    }
-    options.command = line.positionalArguments();
-    if (chosen == u"exec")
-        options.command.prepend(line.value(chosen));
-    options.seed = start.cluster.seed;
-    if (start.choosesNodes)
-        options.nodes = start.cluster.nodes;
-    if (const auto read = readOutsideOptions(line, options); !read)
-        return read.error();
-    if (isExam) {
-        auto items = readExamItems(line);
-        if (!items)
-            return items.error();
-        start.exam = std::move(*items);
-    } else if (options.kind != Kind::Tap || options.play)
-        options.delay = visibleDelay; // It would change a test's timing.
-    else if (start.choosesNodes)
-        return error(StartTr::tr("--nodes: a lab's tests choose their own number of nodes; add --play"));
-    options.isVirtual = options.isVirtual || options.play;
-    start.outside = std::move(options);
-    return raft::Ok{};
 }
 
 } // namespace
@@ -181,9 +128,9 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
         if (!codes.contains(options.language))
             return error(StartTr::tr("--language: expected one of %1").arg(codes.join(QStringLiteral(", "))));
     }
-    if (const auto read = readOutside(parser, options); !read)
+    if (const auto read = extensions().readOptions(parser, options); !read)
         return read.error();
-    if (options.outside)
+    if (options.added.has_value())
         return options;
     const QStringList files = parser.positionalArguments();
     const bool isStory = parser.isSet(QStringLiteral("scenario"));

@@ -5,13 +5,13 @@
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/ruleset.h"
-#include "app/addons/outside/exam/items.h"
 #include "raftcore/files/reservation.h"
 #include "ui/theme/thememanager.h"
 
 #include <QSize>
 #include <QString>
 
+#include <any>
 #include <optional>
 
 namespace app {
@@ -28,8 +28,8 @@ struct StartOptions {
     raft::cluster::LabOptions lab; // the same cluster in virtual time
     QString recording; // a file to open instead
     QStringList moreFiles; // to open with it
-    std::optional<raft::outside::Options> outside; // another program to run instead
-    std::vector<raft::exam::Item> exam;            // for it to take
+    std::any added;   // what an add-on is to run instead
+    QString obstacle; // why this system cannot run that
     QString scenario;  // a name, a number or a file
     QString variant;   // of it; empty = the standard one
     QString language;

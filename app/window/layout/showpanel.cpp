@@ -25,11 +25,4 @@ void askWhyOfChoice(const WindowContext& context)
             .ask(ui::why::aboutPeriod({periods[*row].from, std::min(until, session.playhead())}));
 }
 
-void askWhyItFailed(const WindowContext& context)
-{
-    context.session.seekEvent(context.session.trace()->size());
-    askWhy(context);
-    shownPanel<ui::WhyView>(context, "why").showMistake();
-}
-
 } // namespace app

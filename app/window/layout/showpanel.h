@@ -19,6 +19,5 @@ View& shownPanel(const WindowContext& context, const char* id)
 
 void askWhy(const WindowContext& context);         // about the selection
 void askWhyOfChoice(const WindowContext& context); // the same, or else about the chosen row of Costs
-void askWhyItFailed(const WindowContext& context); // about the run of another program, which has ended
 
 } // namespace app

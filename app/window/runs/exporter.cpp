@@ -5,7 +5,6 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/layout/stage.h"
 #include "app/window/runs/runfigures.h"
-#include "app/addons/export/formats.h"
 #include "raftcore/files/output.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/charts/chartsview.h"
@@ -34,44 +33,6 @@ namespace app {
 namespace {
 
 const QString settingFormat = QStringLiteral("export/format");
-
-// The events so far. A running cluster adds more, but an exporter must see the same ones in each pass.
-class RunSoFar : public raft::trace::StoreSource {
-public:
-    RunSoFar(const std::shared_ptr<const raft::trace::TraceStore>& trace, const BackgroundWork::Progress& progress)
-        : StoreSource(trace), m_size(trace->size()), m_progress(progress)
-    {
-    }
-
-    raft::Result<std::string> read(const OnHeader& onHeader, const OnEvent& onEvent) const override
-    {
-        bool goesOn = true;
-        const auto remark = StoreSource::read(onHeader, [&](const raft::trace::Event& event) {
-            if (event.n > m_size)
-                return false;
-            goesOn = m_progress(static_cast<double>(event.n) / static_cast<double>(m_size));
-            return goesOn && onEvent(event);
-        });
-        return goesOn ? remark : raft::Result<std::string>(raft::Error{});
-    }
-
-private:
-    std::uint64_t m_size;
-    const BackgroundWork::Progress& m_progress;
-};
-
-raft::Result<std::string> exportToFile(const RunSoFar& run, const raft::trace::ExportFormat& format, const QString& path)
-{
-    const auto file = raft::files::OutputFile::create(path.toStdString());
-    if (!file)
-        return file.error();
-    auto warning = raft::trace::exportRun(run, *format.make(), {}, (*file)->stream());
-    if (!warning && (*file)->stream())
-        return warning;
-    if (const auto saved = (*file)->commit(); !saved)
-        return saved.error();
-    return warning;
-}
 
 } // namespace
 
@@ -150,8 +111,6 @@ void Exporter::exportPicture(const QString& motif)
 
 void Exporter::exportTranscript()
 {
-    if (!mayBegin())
-        return;
     ui::exports::TranscriptDialog dialog(m_session.liveEdge(), m_session.playhead(), m_themes, m_window);
     if (dialog.exec() != QDialog::Accepted)
         return;
@@ -177,19 +136,24 @@ void Exporter::exportTranscript()
     });
 }
 
-// ------------------------------------------------------------ formats of other tools
+// ------------------------------------------------------------ the whole run
 
-void Exporter::exportAs(const QString& format)
+std::optional<QString> Exporter::whyNoRun() const
 {
-    const raft::trace::ExportFormat* chosen = raft::exportFormat(format.toStdString());
-    if (!chosen || !m_session.isOpen() || !mayBegin())
-        return;
-    const QString title = tr("Export as %1").arg(format), ending = QString::fromStdString(std::string(chosen->extension));
-    const QString path = askPath(title, QStringLiteral("run"), QStringLiteral("%1 (*.%2)").arg(format, ending), ending);
+    if (isBusy()) // A new export would end it.
+        return tr("Another export is running. Wait until it is done, or cancel it.");
+    if (m_session.isReading() && !m_session.hasCluster())
+        return tr("Wait until the recording has been read.");
+    return m_session.isOpen() ? std::nullopt : std::optional(tr("There is no run yet. Start a cluster or open a recording."));
+}
+
+void Exporter::exportRun(const QString& title, const QString& filter, const QString& ending, const Writer& write)
+{
+    const QString path = askPath(title, QStringLiteral("run"), filter, ending);
     if (path.isEmpty())
         return;
-    m_work.begin(title, tr("Exporting the run…"), [this, chosen, path, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
-        return [this, path, warning = exportToFile(RunSoFar(trace, progress), *chosen, path)] {
+    m_work.begin(title, tr("Exporting the run…"), [this, write, path, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
+        return [this, path, warning = write(trace, path.toStdString(), progress)] {
             if (!warning)
                 return (void)failed(tr("The run was not exported"), QString::fromStdString(warning.error().message));
             Q_EMIT said(tr("Saved to %1.").arg(path));
@@ -199,12 +163,8 @@ void Exporter::exportAs(const QString& format)
     });
 }
 
-// ------------------------------------------------------------ a web page
-
 void Exporter::exportPage()
 {
-    if (!mayBegin())
-        return;
     QDialog dialog(m_window);
     dialog.setWindowTitle(tr("Export web page"));
     auto* title = new QLineEdit;
@@ -222,20 +182,15 @@ void Exporter::exportPage()
     if (dialog.exec() != QDialog::Accepted)
         return;
     const page::Options chosen{title->text().toStdString(), span->from(), span->isToTheEnd() ? std::nullopt : std::optional(span->to())};
-    const QString path = askPath(tr("Export web page"), QStringLiteral("run"), tr("Web pages (*.html)"), QStringLiteral("html"));
-    if (path.isEmpty())
-        return;
-    m_work.begin(tr("Export web page"), tr("Exporting the run…"), [this, path, chosen, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
-        page::Options options = chosen;
-        options.progress = progress;
-        const auto html = page::ofRun(*trace, options);
-        return [this, path, saved = html ? raft::files::writeFile(path.toStdString(), *html) : html.error()] {
-            if (saved)
-                Q_EMIT said(tr("Saved to %1.").arg(path));
-            else
-                Q_EMIT failed(tr("The run was not exported"), QString::fromStdString(saved.error().message));
-        };
-    });
+    exportRun(tr("Export web page"), tr("Web pages (*.html)"), QStringLiteral("html"),
+              [chosen](const auto& run, const std::string& path, const BackgroundWork::Progress& progress) -> raft::Result<std::string> {
+                  page::Options options = chosen;
+                  options.progress = progress;
+                  const auto html = page::ofRun(*run, options);
+                  if (const auto saved = html ? raft::files::writeFile(path, *html) : html.error(); !saved)
+                      return saved.error();
+                  return std::string();
+              });
 }
 
 } // namespace app

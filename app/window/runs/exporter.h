@@ -52,8 +52,13 @@ public:
     void exportHandout();
     void exportFilm();
     void exportTranscript();
-    void exportAs(const QString& format); // a name from raft::exportFormats()
     void exportPage();
+    std::optional<QString> whyNoRun() const; // that could be exported
+
+    // Runs in the background. Returns a warning for the user, or an empty text.
+    using Writer = std::function<raft::Result<std::string>(const std::shared_ptr<const raft::trace::TraceStore>& run, const std::string& path,
+                                                           const BackgroundWork::Progress& progress)>;
+    void exportRun(const QString& title, const QString& filter, const QString& ending, const Writer& write); // Asks for the path.
 
 Q_SIGNALS:
     void said(const QString& words);
@@ -61,7 +66,6 @@ Q_SIGNALS:
 
 private:
     std::vector<ui::exports::Motif> motifs() const;
-    bool mayBegin(); // tells the person when not
     void film(std::shared_ptr<const raft::trace::TraceStore> run, const ui::exports::FilmOptions& options, const QString& path);
     void endFilm();
     QString askPath(const QString& title, const QString& name, const QString& filter, const QString& ending) const;

@@ -5,11 +5,8 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/document/document.h"
 #include "app/window/document/recentfiles.h"
-#include "app/window/layout/showpanel.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/scenarios/lessoncontroller.h"
-#include "raftcore/analysis/index/runindex.h"
-#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/files/linereader.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/merge.h"
@@ -55,7 +52,6 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
     : m_context(context)
     , m_lessons(lessons)
     , m_branches(branches)
-    , m_logs(&context.window)
 {
     context.window.setAcceptDrops(true);
     qApp->installEventFilter(this);
@@ -63,21 +59,6 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
     constexpr std::chrono::milliseconds betweenFiles{100};
     m_openSoon.setInterval(betweenFiles);
     connect(&m_openSoon, &QTimer::timeout, this, &FileOpener::openHandedOver);
-    connect(&context.session, &ui::Session::readingFinished, this, &FileOpener::showFailure);
-    connect(&context.document, &Document::replacing, this, [this] { m_logs.giveUp(); });
-}
-
-// The recording of a test that failed or broke a rule opens at its diagnosis, unless the user has moved on while it
-// was read.
-void FileOpener::showFailure()
-{
-    ui::Session& session = m_context.session;
-    if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header())
-        || m_lessons.tellAttempt())
-        return;
-    if (ui::why::hasFailedBy(session.trace()->size(), *session.trace())
-        || !session.index().timeline().violations().empty())
-        askWhyItFailed(m_context);
 }
 
 bool FileOpener::eventFilter(QObject* watched, QEvent* event)
@@ -115,18 +96,18 @@ void FileOpener::openHandedOver()
 
 void FileOpener::choose()
 {
-    open(askOpenPaths(
-        &m_context.window, tr("Open"),
-        tr("All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log "
-           "*.txt *.out);;Lessons, exercises and submissions (*.json)")));
+    QStringList filters = tr("All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog "
+                             "*.raftlog.gz);;Lessons, exercises and submissions (*.json)")
+                              .split(QStringLiteral(";;"));
+    if (m_otherFilter != nullptr)
+        filters << m_otherFilter();
+    open(askOpenPaths(&m_context.window, tr("Open"), filters.join(u";;")));
 }
 
-void FileOpener::chooseAnotherRun()
+void FileOpener::setOtherFiles(QString (*filter)(), std::function<void(const QStringList&)> opener)
 {
-    QStringList paths;
-    for (const std::string& source : m_context.session.header().sources)
-        paths << QString::fromStdString(source);
-    openLogs(paths);
+    m_otherFilter = filter;
+    m_openOthers = std::move(opener);
 }
 
 void FileOpener::refuse(const QString& reason)
@@ -136,7 +117,7 @@ void FileOpener::refuse(const QString& reason)
 
 void FileOpener::open(const QStringList& paths)
 {
-    QStringList recordings, lessons, logs;
+    QStringList recordings, lessons, others;
     for (const QString& given : paths) {
         const QString path = QDir::toNativeSeparators(given); // Messages show it.
         const QFileInfo file(path);
@@ -155,7 +136,7 @@ void FileOpener::open(const QStringList& paths)
         } else if (LessonController::recognizes(path)) {
             lessons << path;
         } else if (inside.isEmpty()) {
-            logs << path;
+            others << path;
         } else {
             for (const QFileInfo& each : inside)
                 recordings << each.filePath();
@@ -163,22 +144,15 @@ void FileOpener::open(const QStringList& paths)
     }
     if (const QFileInfo only(paths.value(0)); paths.size() == 1 && (only.isFile() || only.isDir()))
         recentfiles::add(paths.front());
-    if (recordings.isEmpty() + lessons.isEmpty() + logs.isEmpty() < 2)
+    if (recordings.isEmpty() + lessons.isEmpty() + others.isEmpty() < 2)
         refuse(tr("Recordings, logs and lessons cannot be opened together."));
     else if (!lessons.isEmpty())
         m_lessons.open(lessons);
-    else if (!logs.isEmpty())
-        openLogs(logs);
+    else if (!others.isEmpty())
+        m_openOthers ? m_openOthers(others)
+                     : refuse(tr("%1 is neither a recording nor a lesson.").arg(others.front()));
     else if (!recordings.isEmpty())
         openRecordings(recordings);
-}
-
-void FileOpener::openLogs(const QStringList& paths)
-{
-    m_context.document.giveUpReplacing();
-    m_logs.open(paths, [this](Recording recording, const QString& title) {
-        m_context.document.replace({{std::move(recording), title}});
-    });
 }
 
 void FileOpener::openRecordings(const QStringList& paths)
@@ -199,7 +173,7 @@ void FileOpener::openRecordings(const QStringList& paths)
     const auto shown = [this, folder, path, beside = folder ? QString() : paths.value(1)] {
         m_merged = folder;
         Q_EMIT recordingShown(QFileInfo(path).absolutePath());
-        beside.isEmpty() ? showFailure() : m_branches.compareWithFile(beside);
+        beside.isEmpty() ? Q_EMIT shownAlone() : m_branches.compareWithFile(beside);
     };
     const auto read = [members, path, name,
                        shown](const Document::Progress& progress) -> raft::Result<Opening> {

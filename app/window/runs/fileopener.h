@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/addons/import/window/logopener.h"
 #include "app/window/common/windowcontext.h"
 
 #include <QTimer>
@@ -22,11 +21,13 @@ public:
     FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches);
 
     void choose();
-    void chooseAnotherRun(); // of the log that is shown
     void open(const QStringList& paths);
+    // For files that are neither recordings nor lessons, which are refused otherwise. The filter is a file dialog's.
+    void setOtherFiles(QString (*filter)(), std::function<void(const QStringList&)> opener);
 
 Q_SIGNALS:
     void recordingShown(const QString& folder);
+    void shownAlone(); // follows it, unless the recording is compared with another
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -34,15 +35,14 @@ protected:
 private:
     void openHandedOver();
     void openRecordings(const QStringList& paths);
-    void openLogs(const QStringList& paths);
-    void showFailure();
     void refuse(const QString& reason);
 
     const WindowContext& m_context;
     LessonController& m_lessons;
     BranchController& m_branches;
     std::shared_ptr<QTemporaryDir> m_merged; // holds the merged recording while it is read
-    LogOpener m_logs;
+    QString (*m_otherFilter)() = nullptr;
+    std::function<void(const QStringList&)> m_openOthers;
     QStringList m_handedOver; // by the desktop, and not opened yet
     QTimer m_openSoon;
 };

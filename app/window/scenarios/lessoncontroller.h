@@ -57,8 +57,8 @@ public:
         const QString& text = {}); // File › New from logs; without a text, it shows the last one
     void showFuture(
         const raft::position::Demonstration& wanted); // Its end leads back to the lesson that is on.
-    // Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
-    bool tellAttempt();
+    // Tells the run in the window as the lesson that it has played. Returns false while the user is busy with another.
+    bool tellFinishedRun(raft::scenario::Scenario scenario, raft::scenario::Report report);
 
     const raft::scenario::Scenario* playing() const;            // null if no lesson or exercise is on
     const raft::scenario::ScenarioPlayer* lessonPlayer() const; // null if no lesson is on
@@ -120,6 +120,7 @@ private:
     bool isRefuting() const;                         // A wrong answer has played this variant.
     static Scenario freshly(const Scenario& lesson); // A practice gets new logs.
     void next();                                     // in the question of Ask me, or else in the bar
+    void nextInBar();
     void previous();
     bool hasBar() const; // A lesson or a challenge is on.
     void arrange();

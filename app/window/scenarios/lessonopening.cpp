@@ -2,7 +2,6 @@
 // Opening lessons, exercises, submissions and courses.
 #include "app/window/scenarios/lessoncontroller.h"
 
-#include "app/addons/outside/exam/items.h"
 #include "app/window/common/complaint.h"
 #include "app/window/common/filedialogs.h"
 #include "app/window/scenarios/exerciseplayer.h"
@@ -138,19 +137,13 @@ void LessonController::openLesson(raft::Rule rule, bool without)
                      without ? QString::fromStdString(lesson->variant) : QString());
 }
 
-bool LessonController::tellAttempt()
+bool LessonController::tellFinishedRun(Scenario scenario, raft::scenario::Report report)
 {
-    auto attempt = raft::exam::performanceIn(*m_context.session.trace());
-    if (!attempt || m_editor->isOn() || m_exercise->isOn())
+    if (m_editor->isOn() || m_exercise->isOn())
         return false;
-    if (attempt->proof && !attempt->report.passed()) {
-        const ui::Story story = ui::Narrator().tell(*attempt->proof);
-        attempt->report.failures.front().message = story.subject + " " + story.sentence;
-    }
-    m_context.session.setRate(paceFor(attempt->report.end));
-    m_lesson->teller().begin(raft::scenario::ScenarioPlayer::forFinishedRun(std::move(attempt->scenario),
-                                                                            std::move(attempt->report)),
-                             nullptr);
+    m_context.session.setRate(paceFor(report.end));
+    m_lesson->teller().begin(
+        raft::scenario::ScenarioPlayer::forFinishedRun(std::move(scenario), std::move(report)), nullptr);
     m_context.document.setActivity(m_lesson);
     return true;
 }

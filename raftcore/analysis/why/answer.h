@@ -96,18 +96,18 @@ struct Reason {
     Text toText() const; // with its citation
 };
 
-// A mistake of another program. The table in app/addons/outside/diagnosis/causes.h lists the codes.
+// A mistake of another program.
 struct Finding {
     std::string code;
     bool isProven = false; // otherwise it is a wrong step or a guess
     raft::NodeId node;     // may be empty
     std::vector<std::uint64_t> events;
-    std::vector<observed::Claim> claims{}; // the evidence
+    std::vector<program::Claim> claims{}; // the evidence
     Text text{};
     raft::Citation citation{};
     std::optional<raft::Rule> rule{};
     std::string lesson{};
-    std::optional<observed::CodePlace> place{};
+    std::optional<program::CodePlace> place{};
     bool isAlsoFound = false; // it does not explain this failure
     bool isSeen = false;      // the probes show the wrong step itself, so it is no guess
     friend bool operator==(const Finding&, const Finding&) = default;

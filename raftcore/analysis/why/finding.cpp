@@ -3,7 +3,7 @@
 
 #include <charconv>
 
-namespace ui::why::observed {
+namespace ui::why::program {
 
 Text toText(const Claim::Value& value)
 {
@@ -32,4 +32,4 @@ std::optional<CodePlace> parsePlace(std::string_view recorded)
     return place.line == 0 ? std::nullopt : std::optional(place);
 }
 
-} // namespace ui::why::observed
+} // namespace ui::why::program

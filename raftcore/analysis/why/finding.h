@@ -6,8 +6,8 @@
 #include <optional>
 #include <variant>
 
-// The diagnosis of another program's run. docs/contributing/architecture.md says how to add a cause.
-namespace ui::why::observed {
+// The evidence that an answer gives about another program.
+namespace ui::why::program {
 
 using raft::Duration;
 using raft::Index;
@@ -52,7 +52,7 @@ struct ClaimKind {
     {
         Text text = raft::translate("ui::why", sentence);
         if constexpr (sizeof...(Values) > 0)
-            text = text.arg(observed::toText(Claim::Value(values))...);
+            text = text.arg(program::toText(Claim::Value(values))...);
         return {sentence, std::move(events), {Claim::Value(values)...}, std::move(text), hasPlace};
     }
 };
@@ -69,4 +69,4 @@ struct CodePlace {
 // Reads a place as a witness records it: "raft.go:212, applier". Of a chain of callers, it takes the first.
 std::optional<CodePlace> parsePlace(std::string_view recorded);
 
-} // namespace ui::why::observed
+} // namespace ui::why::program

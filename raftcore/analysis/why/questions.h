@@ -15,7 +15,7 @@ std::optional<Question> aboutSafety(const raft::trace::ClusterState& state, cons
 Question aboutSpan(const Span& span);
 // What a row of Costs measures, and which of its faults the Lab blames.
 Question aboutPeriod(const Span& span);
-// Leaves Ask::Failure unanswered. Use answerOrDiagnose() for a run that may be of another program.
+// Leaves Ask::Failure unanswered. Use diagnoser() for a run that may be of another program.
 Answer answerTo(const Question& question, const Evidence& evidence);
 // The questions about a subject, and the answer to one of them.
 struct Explanation {

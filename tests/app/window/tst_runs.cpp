@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/addons/outside/window/outsidestart.h"
 #include "app/window/bars/runstatus.h"
 #include "app/window/bars/topbar.h"
 #include "app/window/common/startoptions.h"
@@ -72,6 +73,17 @@ bool isUp(const ui::Session& session, const char* node)
 raft::Result<app::StartOptions> parse(const QString& arguments)
 {
     return app::parseStartOptions(QProcess::splitCommand(QStringLiteral("raftarium ") + arguments));
+}
+
+raft::outside::Options& programOf(app::StartOptions& options)
+{
+    return std::any_cast<app::OutsideStart>(&options.added)->options;
+}
+
+raft::outside::Options programOf(const QString& arguments)
+{
+    app::StartOptions options = *parse(arguments);
+    return programOf(options);
 }
 
 // S5 misses a second of entries, and starts an election right after the leader has died.
@@ -360,11 +372,11 @@ private Q_SLOTS:
 
     void optionsOfOtherProgramsAreChecked()
     {
-        QCOMPARE(parse(QStringLiteral("--tap -- go test -v -run 3A"))->outside->command.join(u' '),
+        QCOMPARE(programOf(QStringLiteral("--tap -- go test -v -run 3A")).command.join(u' '),
                  u"go test -v -run 3A");
-        QCOMPARE(parse(QStringLiteral("--exec ./node --nodes 5"))->outside->nodes, std::size_t(5));
-        QCOMPARE(parse(QStringLiteral("--etcd"))->outside->nodes, std::size_t(3));
-        QVERIFY(!parse(QStringLiteral("-- ./node"))->outside);
+        QCOMPARE(programOf(QStringLiteral("--exec ./node --nodes 5")).nodes, std::size_t(5));
+        QCOMPARE(programOf(QStringLiteral("--etcd")).nodes, std::size_t(3));
+        QVERIFY(!parse(QStringLiteral("-- ./node"))->added.has_value());
         for (const char* wrong :
              {"--tap --etcd", "--etcd --lab", "--play", "--etcd --until-failure", "--tap --nodes 3"})
             QVERIFY2(!parse(QString::fromLatin1(wrong)), wrong);
@@ -373,7 +385,7 @@ private Q_SLOTS:
     void aLabsRaftIsSteppedUndoneAndExplained()
     {
         app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
-        options.outside->directory = testclass::sourcePath("tests/app/addons/outside/golab/lab/src/timed");
+        programOf(options).directory = testclass::sourcePath("tests/app/addons/outside/golab/lab/src/timed");
         m_window->start(options);
         QVERIFY(textIn(*m_window).contains(u"Its nodes will appear") && topBar().contains(u"Starting…"));
         QVERIFY(
@@ -427,7 +439,7 @@ private Q_SLOTS:
               "func TestLate(t *testing.T) { exec.Command(\"sleep\", \"300\").Run() }\n");
         app::StartOptions options =
             *parse(QStringLiteral("--tap --virtual -- go test -run TestEarly|TestLate"));
-        options.outside->directory = pathOf("src/timed");
+        programOf(options).directory = pathOf("src/timed");
         m_window->start(options);
         const auto isDiagnosed = [&] {
             const auto* why = m_window->findChild<ui::WhyView*>();

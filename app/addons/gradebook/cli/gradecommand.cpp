@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "app/addons/gradebook/cli/gradecommand.h"
 #include "app/addons/gradebook/cli/gradeprinting.h"
 #include "app/cli/commandfiles.h"
-#include "app/cli/publishcommands.h"
 #include "app/cli/scenariocommand.h"
 #include "app/cli/terminal.h"
 #include "app/support/commandline.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include "app/addons/import/cli/importcommand.h"
 #include "app/addons/import/log.h"
 #include "app/addons/import/patterns.h"
 #include "app/cli/commandfiles.h"
-#include "app/cli/exportcommand.h"
 #include "app/cli/terminal.h"
 #include "app/support/commandline.h"
 #include "app/support/progress.h"

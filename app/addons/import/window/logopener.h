@@ -4,8 +4,8 @@
 #include <QPointer>
 #include <QStringList>
 
-#include "app/support/recording.h"
 #include "app/window/common/backgroundwork.h"
+#include "app/window/common/extensions.h"
 
 class QDialog;
 
@@ -14,17 +14,14 @@ namespace app {
 // Opens other programs' logs: shows a preview, then converts the run that the user picks. GUI thread.
 class LogOpener {
 public:
-    // Not called if the user cancels. The title names the log and the run.
-    using Done = std::function<void(Recording recording, const QString& title)>;
-
-    explicit LogOpener(QWidget* window);
+    explicit LogOpener(const WindowParts& parts);
     ~LogOpener();
 
-    void open(const QStringList& paths, const Done& done); // files or folders; the preview shows any error
+private:
+    void open(const QStringList& paths); // files or folders; the preview shows any error
     void giveUp();
 
-private:
-    QWidget* m_window;
+    const WindowContext& m_context;
     QPointer<QDialog> m_preview;
     BackgroundWork m_work;
 };

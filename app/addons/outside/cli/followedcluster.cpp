@@ -23,7 +23,7 @@ void FollowedCluster::read(const std::function<void(const raft::trace::Event&)>&
             visit(event);
         return true;
     });
-    ui::why::readAhead(m_memory, *store, state.n);
+    addon::diagnosis::readAhead(m_memory, *store, state.n);
 }
 
 bool FollowedCluster::hasFailed() const

@@ -4,9 +4,9 @@
 #include "app/addons/outside/cli/outsiderun.h"
 #include "app/addons/outside/host/child.h"
 #include "app/addons/outside/host/program.h"
+#include "app/addons/outside/options/outsideoptions.h"
 #include "app/cli/commandfiles.h"
 #include "app/cli/tr.h"
-#include "app/support/outsideoptions.h"
 #include "raftcore/cluster/clustercore.h"
 
 #include <thread>

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -201,4 +201,4 @@ Examiners applyingExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -262,4 +262,4 @@ Examiners blockingExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/analysis/why/answer.h"
 #include "raftcore/trace/observe/probed.h"
 
@@ -8,7 +9,7 @@
 #include <array>
 
 // The table of causes. A row has everything that is known about a cause before a run is read.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace probed = raft::trace::probed;
 using probed::Variable;
@@ -621,4 +622,4 @@ private:
     const Cause* m_row;
 };
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

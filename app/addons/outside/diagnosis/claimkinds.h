@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/analysis/why/finding.h"
 
 // The sentences of evidence about messages and about what the tester saw. A comment lists the events that a claim
 // cites, unless it cites just the one that it tells. A request is cited by the event that sends it, and so is a reply.
 // "From, to" are the two events that bound the time that the sentence is about.
-namespace ui::why::observed::says {
+namespace addon::diagnosis::says {
 
 // ------------------------------------------------------------ blocking
 
@@ -203,4 +204,4 @@ inline constexpr ClaimKind<Duration> stalled{RAFT_TRANSLATE_NOOP(
     "ui::why", "Shortly before its end, the test did not get to run for %1.")}; // each stall
 inline constexpr ClaimKind<Duration> ranFor{RAFT_TRANSLATE_NOOP("ui::why", "This test had run for %1.")};
 
-} // namespace ui::why::observed::says
+} // namespace addon::diagnosis::says

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -167,4 +167,4 @@ Examiners commitExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -6,7 +6,7 @@
 #include <cctype>
 #include <charconv>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -118,4 +118,4 @@ Complaint parseComplaint(std::string message)
     return complaint;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

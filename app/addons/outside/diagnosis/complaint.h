@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/analysis/why/finding.h"
 
 #include <initializer_list>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // What a tester's verdict is about. Its message is parsed once, and no cause reads it again.
 struct Complaint {
@@ -85,4 +86,4 @@ constexpr Complaints anyFailure = standstill | wrongCommand
 // For the cause of a violation, which is told wherever that violation is.
 constexpr Complaints anyVerdict = anyFailure | Complaints{Complaint::Passed, Complaint::Race};
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -283,4 +283,4 @@ Examiners crashExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -180,4 +180,4 @@ Examiners denialExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -253,4 +253,4 @@ Examiners timerExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

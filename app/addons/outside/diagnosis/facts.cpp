@@ -11,7 +11,7 @@
 #include <ranges>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -466,4 +466,4 @@ std::vector<Claim> factsOf(const Inquiry& inquiry, const NodeId& node)
     return std::move(facts.claims);
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

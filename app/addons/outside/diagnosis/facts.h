@@ -5,7 +5,7 @@
 
 // A guess is often wrong, while the recording has the fact that shows the mistake. So each kind of failure has facts
 // that are told before any cause, and also if there is none.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // They are empty for any other kind of failure, and as far as the run did not record them. Of a standstill, they are
 // about the node that the tester names, or else about `node` first. Of a crash, they are about `node`, or about all
@@ -48,4 +48,4 @@ inline constexpr ClaimKind<Command, Command, Count, std::string> putEnded{
 
 } // namespace says
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -5,6 +5,7 @@
 #include "app/addons/outside/diagnosis/facts.h"
 #include "app/addons/outside/diagnosis/findings.h"
 #include "app/addons/outside/diagnosis/keyvalue.h"
+#include "app/addons/outside/diagnosis/programcauses.h"
 #include "app/addons/outside/diagnosis/progress.h"
 #include "app/addons/outside/diagnosis/stateplace.h"
 #include "raftcore/analysis/why/questions.h"
@@ -13,12 +14,12 @@
 #include <algorithm>
 #include <array>
 
-namespace ui::why {
+namespace addon::diagnosis {
 
 namespace {
 
 // A claim about a time ends with the event that closes it, so its first event shows more.
-Reason reasonFor(const observed::Claim& claim)
+Reason reasonFor(const Claim& claim)
 {
     return {.sentence = claim.text,
             .citation = {},
@@ -48,8 +49,8 @@ void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst,
 {
     constexpr std::size_t maxProofs = 4;
     // A violation has no claims but that about its place. The narrator tells the messages that prove it.
-    const bool isViolation = finding.isProven
-        && std::ranges::all_of(finding.claims, &observed::Claim::hasPlace) && !finding.node.isEmpty();
+    const bool isViolation =
+        finding.isProven && std::ranges::all_of(finding.claims, &Claim::hasPlace) && !finding.node.isEmpty();
     const std::size_t proofs =
         isViolation && isFirst && !isDispute(finding) ? std::min(finding.events.size(), maxProofs) : 0;
     for (const std::uint64_t n : std::span(finding.events).last(proofs)) {
@@ -59,7 +60,7 @@ void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst,
                 {Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence), {}, n, {}, {}});
         }
     }
-    for (const observed::Claim& claim : finding.claims) {
+    for (const Claim& claim : finding.claims) {
         if (std::ranges::count(answer.reasons, reasonFor(claim)) == 0
             && (isFirst || (finding.isAlsoFound && (claim.hasPlace || &claim == finding.claims.data()))))
             answer.reasons.push_back(reasonFor(claim));
@@ -78,18 +79,16 @@ void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst,
 }
 
 // The facts of the failure, after the last steps of its path. The first finding tells its own evidence.
-void tellFacts(std::vector<observed::Claim> path, const std::vector<observed::Claim>& facts,
-               const Finding* first, Answer& answer)
+void tellFacts(std::vector<Claim> path, const std::vector<Claim>& facts, const Finding* first, Answer& answer)
 {
     // With the facts, that many fit on a screen.
     constexpr std::size_t maxSteps = 6;
-    std::erase_if(path, [&](const observed::Claim& step) { return std::ranges::count(facts, step) > 0; });
+    std::erase_if(path, [&](const Claim& step) { return std::ranges::count(facts, step) > 0; });
     std::ranges::transform(std::span(path).last(std::min(path.size(), maxSteps)),
                            std::back_inserter(answer.reasons), reasonFor);
-    for (const observed::Claim& fact : facts) {
-        const bool isBareStack =
-            fact.kind == observed::says::waitsAt.sentence || fact.kind == observed::says::runsAt.sentence;
-        const auto repeats = [&](const observed::Claim& claim) {
+    for (const Claim& fact : facts) {
+        const bool isBareStack = fact.kind == says::waitsAt.sentence || fact.kind == says::runsAt.sentence;
+        const auto repeats = [&](const Claim& claim) {
             return claim == fact || (isBareStack && claim.events == fact.events);
         };
         if (first == nullptr || std::ranges::none_of(first->claims, repeats))
@@ -97,20 +96,20 @@ void tellFacts(std::vector<observed::Claim> path, const std::vector<observed::Cl
     }
 }
 
-Text verdictOf(const observed::Inquiry& inquiry, const std::vector<Finding>& findings)
+Text verdictOf(const Inquiry& inquiry, const std::vector<Finding>& findings)
 {
     constexpr std::size_t maxMessage = 200;
     const Text test = text::plain(inquiry.evidence.store.header().cluster);
-    std::string message = observed::abridgedMessage(inquiry.complaint);
+    std::string message = abridgedMessage(inquiry.complaint);
     std::ranges::replace(message, '\n', ' ');
     message.erase(message.find_last_not_of(". ") + 1);
     if (inquiry.hasFailed())
         return message.empty()
             ? Tr::tr("%1 failed.", "a test").arg(test)
             : Tr::tr("%1 failed: %2.", "a test, its message").arg(test, text::plain(message, maxMessage));
-    if (inquiry.complaint.kind == observed::Complaint::Passed && inquiry.ledger.hasConfirmedViolation())
+    if (inquiry.complaint.kind == Complaint::Passed && inquiry.ledger.hasConfirmedViolation())
         return Tr::tr("%1 passed, but broke a rule, so it counts as failed.", "a test").arg(test);
-    if (inquiry.complaint.kind == observed::Complaint::Passed)
+    if (inquiry.complaint.kind == Complaint::Passed)
         return (findings.empty() ? Tr::tr("%1 passed.", "a test")
                                  : Tr::tr("%1 passed, but broke a rule.", "a test"))
             .arg(test);
@@ -129,7 +128,7 @@ Text verdictOf(const observed::Inquiry& inquiry, const std::vector<Finding>& fin
                                                              : Tr::tr("Something is wrong.");
 }
 
-Text limitOf(const observed::Inquiry& inquiry)
+Text limitOf(const Inquiry& inquiry)
 {
     using raft::trace::Known;
     const raft::index::RunIndex& run = inquiry.evidence.run;
@@ -144,9 +143,9 @@ Text limitOf(const observed::Inquiry& inquiry)
 }
 
 // A violation that counts for nothing is still worth a look, unless the diagnosis has told it as its guess.
-Text warningOf(const observed::Inquiry& inquiry, const std::vector<Finding>& findings)
+Text warningOf(const Inquiry& inquiry, const std::vector<Finding>& findings)
 {
-    const std::optional<observed::Violation>& suspected = inquiry.ledger.firstUnconfirmed;
+    const std::optional<Violation>& suspected = inquiry.ledger.firstUnconfirmed;
     if (!suspected || inquiry.ledger.hasConfirmedViolation()
         || std::ranges::count(findings, suspected->why.code, &Finding::code) > 0)
         return {};
@@ -156,7 +155,7 @@ Text warningOf(const observed::Inquiry& inquiry, const std::vector<Finding>& fin
                                 "event %1 suggests: %2 %3.",
                                 "an event, who, what happened")
                              .arg(Text::number(suspected->at.n), story.subject, story.sentence);
-    const std::optional<observed::Sighting>& other = inquiry.ledger.firstDisagreement;
+    const std::optional<Sighting>& other = inquiry.ledger.firstDisagreement;
     return other ? warning + "\n"
             + Tr::tr("In event %1, %2 does not fit what %3 did.", "an event, a field, a node")
                   .arg(Text::number(other->at.n), text::plain(other->text), text::plain(other->detail))
@@ -183,48 +182,55 @@ Answer answerOrDiagnose(const Question& question, const Evidence& evidence)
     return answerTo(question, evidence);
 }
 
-const observed::Ledger& readAhead(Memory& memory, const raft::trace::TraceStore& store, std::uint64_t last)
+const Ledger& readAhead(Memory& memory, const raft::trace::TraceStore& store, std::uint64_t last)
 {
     if (!memory.diagnosis.has_value())
-        memory.diagnosis = std::make_shared<observed::Ledger>();
-    observed::Ledger& ledger = *std::any_cast<std::shared_ptr<observed::Ledger>&>(memory.diagnosis);
+        memory.diagnosis = std::make_shared<Ledger>();
+    Ledger& ledger = *std::any_cast<std::shared_ptr<Ledger>&>(memory.diagnosis);
     ledger.readUpTo(store, last);
     return ledger;
+}
+
+Diagnoser diagnoserOfPrograms()
+{
+    return {
+        answerOrDiagnose, tellProgramCauses, [](const Evidence& evidence) {
+            return readAhead(*evidence.memory, evidence.store, evidence.state.n).firstUnconfirmed.has_value();
+        }};
 }
 
 void answerFailure(const Evidence& evidence, Answer& answer)
 {
     Memory own;
     Memory& memory = evidence.memory != nullptr ? *evidence.memory : own;
-    const observed::Inquiry inquiry(evidence, readAhead(memory, evidence.store, evidence.state.n));
+    const Inquiry inquiry(evidence, readAhead(memory, evidence.store, evidence.state.n));
     if (inquiry.latest(raft::trace::witness::ownError) != nullptr) {
         answer.verdict = Tr::tr("An error in Raftarium's own code ended this run, so it has no diagnosis.");
         return;
     }
-    observed::Diagnosis diagnosis = observed::diagnose(inquiry);
+    Diagnosis diagnosis = diagnose(inquiry);
     answer.findings = std::move(diagnosis.findings);
     answer.verdict = verdictOf(inquiry, answer.findings);
 
-    const bool hasPassed = inquiry.complaint.kind == observed::Complaint::Passed;
-    const bool isExam = inquiry.complaint.kind == observed::Complaint::Expectation;
+    const bool hasPassed = inquiry.complaint.kind == Complaint::Passed;
+    const bool isExam = inquiry.complaint.kind == Complaint::Expectation;
     const bool isExplained = !answer.findings.empty() && !answer.findings.front().isAlsoFound;
-    for (const observed::Claim& step :
-         inquiry.hasFailed() || isExplained ? observed::missingStep(inquiry) : std::vector<observed::Claim>())
+    for (const Claim& step : inquiry.hasFailed() || isExplained ? missingStep(inquiry) : std::vector<Claim>())
         answer.verdict += "\n" + step.text;
 
     // Without a wrong step, the path is the answer.
     const Finding* first = isExplained ? answer.findings.data() : nullptr;
     const bool isUnexplained = !isExplained && !hasPassed;
-    if (inquiry.complaint.kind == observed::Complaint::Crash && (first == nullptr || first->node.isEmpty()))
+    if (inquiry.complaint.kind == Complaint::Crash && (first == nullptr || first->node.isEmpty()))
         answer.verdict += "\n" + Tr::tr("The run does not show which node crashed.");
     // The path is about Raft, and would only distract from the facts about a service's clerks.
-    const bool isOfClerks = !diagnosis.facts.empty() && !observed::ClerkHistory(inquiry).calls().empty();
+    const bool isOfClerks = !diagnosis.facts.empty() && !ClerkHistory(inquiry).calls().empty();
     // Likewise, the path of a standstill is about the whole cluster, and the facts are about the node that failed.
     const bool isOfOneNode = !diagnosis.facts.empty() && !inquiry.complaint.node.isEmpty()
-        && observed::standstill.has(inquiry.complaint.kind);
-    std::vector<observed::Claim> path;
+        && standstill.has(inquiry.complaint.kind);
+    std::vector<Claim> path;
     if (isUnexplained && inquiry.isReadable && !isOfClerks && !isOfOneNode)
-        path = isExam || diagnosis.path.empty() ? observed::lastSteps(inquiry) : diagnosis.path;
+        path = isExam || diagnosis.path.empty() ? lastSteps(inquiry) : diagnosis.path;
     else if (isExplained && isDispute(*first))
         path = diagnosis.path;
     tellFacts(std::move(path), diagnosis.facts, first, answer);
@@ -237,7 +243,7 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     }
     for (const Finding& finding : answer.findings)
         tellFinding(evidence, finding, &finding == first, answer);
-    if (const observed::Sighting* lost = inquiry.latest(raft::trace::witness::lost))
+    if (const Sighting* lost = inquiry.latest(raft::trace::witness::lost))
         answer.reasons.push_back({Tr::tr("The run was lost by this moment: every fork from here failed too."),
                                   {},
                                   lost->at.n,
@@ -246,10 +252,10 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     if (!hasPassed && !(isExplained && answer.findings.front().isProven))
         answer.limit = limitOf(inquiry);
     const bool isOpen = !hasPassed && (!isExplained || answer.findings.front().isProven);
-    if (const Text read = isOpen ? observed::missingVariables(inquiry) : Text(); !read.isEmpty())
+    if (const Text read = isOpen ? missingVariables(inquiry) : Text(); !read.isEmpty())
         answer.limit = answer.limit.isEmpty() ? read : answer.limit + "\n" + read;
     if (const Text warning = warningOf(inquiry, answer.findings); !warning.isEmpty())
         answer.limit = answer.limit.isEmpty() ? warning : warning + "\n" + answer.limit;
 }
 
-} // namespace ui::why
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -204,4 +204,4 @@ Diagnosis diagnose(const Inquiry& inquiry)
     return diagnosis;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -3,7 +3,7 @@
 
 #include "app/addons/outside/diagnosis/suspicion.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 struct Diagnosis {
     // The earliest mistake on the trail, the violation or crash that it led to, and then what was also found.
@@ -16,4 +16,4 @@ Diagnosis diagnose(const Inquiry& inquiry);
 // What the examiners make of the failure, in their order.
 std::vector<Suspicion> suspicionsOf(const Inquiry& inquiry);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 Inquiry::Inquiry(const Evidence& given, const Ledger& read)
     : evidence(given)
@@ -288,4 +288,4 @@ const Rpcs& Inquiry::requestsOf(const NodeId& node, Term term) const
                                                                                  : none;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

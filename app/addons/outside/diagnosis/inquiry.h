@@ -7,7 +7,7 @@
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/trace/observe/witness.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace witness = raft::trace::witness;
 
@@ -79,4 +79,4 @@ private:
 // The requests that pass a test, in their order.
 Rpcs where(Rpcs rpcs, const Inquiry::RpcTest& fits);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

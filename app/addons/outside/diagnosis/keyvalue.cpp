@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 Command keyOf(const ClerkCall& call)
 {
@@ -321,4 +321,4 @@ Examiners serviceExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -3,7 +3,7 @@
 
 #include "app/addons/outside/diagnosis/keyvaluehistory.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // The tester's message. If it compares two long values, they are cut to the part around their first difference.
 std::string abridgedMessage(const Complaint& complaint);
@@ -62,4 +62,4 @@ inline constexpr ClaimKind<NodeId, Index> lackedWrite{RAFT_TRANSLATE_NOOP(
 
 } // namespace says
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 #include <set>
 #include <unordered_map>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -319,4 +319,4 @@ std::string_view replyOf(const Sighting& answer)
         .substr(std::min(requestOf(answer).size() + 1, answer.detail.size()));
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -5,7 +5,7 @@
 
 // What the clerks of a key-value lab asked for and got. Whether a result is wrong follows from these calls alone, so it
 // does not depend on how a student has named or encoded anything. The log is consulted only to explain it.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // One call of a clerk's Get, Put or Append.
 struct ClerkCall {
@@ -72,4 +72,4 @@ private:
 std::string_view requestOf(const Sighting& answer);
 std::string_view replyOf(const Sighting& answer);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

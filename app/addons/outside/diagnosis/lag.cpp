@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -362,4 +362,4 @@ Examiners lagExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -4,7 +4,7 @@
 #include "app/addons/outside/diagnosis/progress.h"
 #include "app/addons/outside/diagnosis/suspicion.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // The elections of the time without a leader.
 struct Leaderless : Period {
@@ -25,4 +25,4 @@ inline auto withoutLeader(Detected (*detect)(const Inquiry&, const Leaderless&))
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

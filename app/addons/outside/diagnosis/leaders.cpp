@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -322,4 +322,4 @@ Examiners heartbeatExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

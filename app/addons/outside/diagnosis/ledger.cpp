@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 Count snapshotSizeOf(const Sighting& persisted)
 {
@@ -170,4 +170,4 @@ void Ledger::readRequest(const NodeId& from, const raft::trace::PacketSent& pack
     for (std::size_t k = sent.size(); k > 0 && isNew(k - 1); --k) { }
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/analysis/check/observedmonitor.h"
 #include "raftcore/analysis/check/replymatcher.h"
 #include "raftcore/analysis/why/finding.h"
@@ -10,7 +11,7 @@
 #include <map>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 struct Mark { // an event; empty if it has not happened
     std::uint64_t n = 0;
@@ -112,4 +113,4 @@ private:
     std::map<std::uint64_t, Rpc*> m_unanswered; // by the event of their delivery
 };
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

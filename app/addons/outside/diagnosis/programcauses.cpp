@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why {
+namespace addon::diagnosis {
 
 using namespace raft;
 using namespace raft::trace;
@@ -132,7 +132,6 @@ IdleMajority idleMajority(const Evidence& evidence, const Symptom& symptom)
 // would teach the opposite. Returns whether this has decided the verdict.
 bool tellIdleMajority(const Evidence& evidence, const Symptom& symptom, Answer& answer)
 {
-    namespace threshold = observed::threshold;
     const IdleMajority majority = idleMajority(evidence, symptom);
     if (majority.nodes.empty())
         return false;
@@ -175,7 +174,7 @@ bool tellWaitForOwnEntry(const Evidence& evidence, const Symptom& symptom, Answe
     answer.verdict = Tr::tr("Entry %1 is from an earlier term. The leader %2 can commit it only with an "
                             "entry from its own term, %3, and has none yet. Append one.")
                          .arg(text::of(symptom.index), text::of(leader->id), text::of(leader->currentTerm));
-    answer.reasons = {inWords(says::noOwnEntry(leader->id, leader->currentTerm), evidence)};
+    answer.reasons = {inWords(ui::why::says::noOwnEntry(leader->id, leader->currentTerm), evidence)};
     return true;
 }
 
@@ -216,7 +215,7 @@ void tellProgramCauses(const Evidence& evidence, Answer& answer)
     addSentence(answer.limit, proof.obstacle);
     std::vector<std::uint64_t> commands;
     for (const Proof::Cure& cure : proof.cures) {
-        answer.reasons.push_back(inWords(says::cause(cure.change, *symptom), evidence));
+        answer.reasons.push_back(inWords(ui::why::says::cause(cure.change, *symptom), evidence));
         std::ranges::copy(cure.change.without, std::back_inserter(commands));
     }
     // A fault only exposes a bug, so it does not replace a diagnosis.
@@ -225,4 +224,4 @@ void tellProgramCauses(const Evidence& evidence, Answer& answer)
                              .arg(commandNames(evidence, commands));
 }
 
-} // namespace ui::why
+} // namespace addon::diagnosis

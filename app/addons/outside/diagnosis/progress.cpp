@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 std::vector<Rpcs> candidaciesIn(const Rpcs& rpcs)
 {
@@ -299,4 +299,4 @@ Claim toldSnapshot(const Sighting& snapshot)
     return kind({snapshot.at.n}, snapshot.node, {snapshot.count}, snapshot.index);
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -4,7 +4,7 @@
 #include "app/addons/outside/diagnosis/inquiry.h"
 
 // How far the cluster got during the tester's last wait: a leader, replicas, a commit, and an applied entry.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 struct Period {
     Mark from, to;
@@ -43,4 +43,4 @@ Claim toldStart(const Sighting& start);
 Claim toldApply(const Sighting& applied);     // of an entry or a snapshot
 Claim toldSnapshot(const Sighting& snapshot); // taken or applied
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

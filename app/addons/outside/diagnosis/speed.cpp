@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -145,4 +145,4 @@ Examiners machineExaminers()
     return {{late, as("slow-machine", detectStoppedMachine)}};
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

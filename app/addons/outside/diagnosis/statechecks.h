@@ -5,7 +5,7 @@
 
 // Checks of a lab's variables against Figures 2 and 13. Each lists every breach in the run, whether or not it made the
 // test fail, and none for a correct program. The trail decides which of them explains the failure.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 struct StateBreach {
     NodeId node;
@@ -113,4 +113,4 @@ StateBreaches checkSentBytes(const Inquiry& inquiry, const StateHistory& history
 StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkAppliedBytes(const Inquiry& inquiry, const StateHistory& history);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

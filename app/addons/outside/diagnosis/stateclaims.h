@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/analysis/why/finding.h"
 
 // The sentences of evidence that rest on the probes. Each comment lists the events that the claim cites.
-namespace ui::why::observed::reads {
+namespace addon::diagnosis::reads {
 
 // Places. Each cites the report that has the path: `handled`, `replied`, `made` or `state`.
 inline constexpr ClaimKind<std::string, std::string, std::string, std::string> returnedWithout{
@@ -133,4 +134,4 @@ inline constexpr ClaimKind<NodeId, Bytes, Index, Bytes> savedOtherBytes{
                         "%1 crashed with a snapshot of %2 in its persister. Its log began after index %3, "
                         "for which Snapshot() had got other data (%4).")};
 
-} // namespace ui::why::observed::reads
+} // namespace addon::diagnosis::reads

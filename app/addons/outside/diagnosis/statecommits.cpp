@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -123,4 +123,4 @@ StateBreaches checkAppliedRises(const Inquiry& inquiry, const StateHistory& hist
                         });
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -286,4 +286,4 @@ StateBreaches checkCandidatesLog(const Inquiry& /*inquiry*/, const StateHistory&
     return found;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

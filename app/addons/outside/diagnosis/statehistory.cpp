@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -274,4 +274,4 @@ bool StateHistory::trustsLog(const ProbedState& state) const
     return state.last && trusts(state.base().isZero() ? Variable::Log : Variable::Snapshot);
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -4,7 +4,7 @@
 #include "app/addons/outside/diagnosis/inquiry.h"
 #include "raftcore/trace/observe/probed.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace probed = raft::trace::probed;
 using probed::Variable;
@@ -80,4 +80,4 @@ private:
     std::map<Variable, Tally> m_tallies; // that of the snapshot is about logs that follow one
 };
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -270,4 +270,4 @@ StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& his
     return {};
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -168,4 +168,4 @@ Text missingVariables(const Inquiry& inquiry)
         : Text();
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

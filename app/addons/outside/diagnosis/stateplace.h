@@ -6,7 +6,7 @@
 
 // Points from a finding into the student's code. Most bugs are missing writes, which have no line. So a place says
 // what a function did and which way it went, and never that a line is wrong.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 struct Whereabouts {
     const Sighting* report = nullptr;   // that has the path
@@ -23,4 +23,4 @@ void addPlace(const Inquiry& inquiry, Code code, Finding& finding);
 // What the checks lack in this run: a variable, or the probes. It is empty if they lack nothing.
 Text missingVariables(const Inquiry& inquiry);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -354,4 +354,4 @@ StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& histor
     return found;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -112,4 +112,4 @@ Examiners storageExaminers()
     };
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

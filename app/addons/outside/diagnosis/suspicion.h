@@ -6,7 +6,7 @@
 
 // Many mistakes break no rule in any single step: a timer is not reset, or a loop ends. And a run without probes shows
 // no steps at all. An examiner starts at the failure, and infers such a mistake from the messages that did not come.
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // How a suspicion relates to the failure.
 enum class Bearing : std::uint8_t {
@@ -80,4 +80,4 @@ Examiners speedExaminers();
 // What was wrong at the moment of a crash.
 Suspected examineCrash(const Inquiry& inquiry);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/addons/outside/diagnosis/vocabulary.h"
 #include "raftcore/consensus/types.h"
 
 // The thresholds that several causes share. They follow from the course's rules: a leader sends about ten heartbeats a
 // second, election timeouts are some hundred milliseconds, and a tester waits for 2 to 10 s.
-namespace ui::why::observed::threshold {
+namespace addon::diagnosis::threshold {
 
 using std::chrono::milliseconds;
 
@@ -28,4 +29,4 @@ constexpr int withoutFailure = 4;
 // Lost and reordered messages can make a correct node repeat itself, but seldom this often.
 constexpr std::size_t repeats = 5;
 
-} // namespace ui::why::observed::threshold
+} // namespace addon::diagnosis::threshold

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -362,4 +362,4 @@ std::vector<Claim> Trail::steps() const
     return steps;
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

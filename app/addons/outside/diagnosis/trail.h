@@ -3,7 +3,7 @@
 
 #include "app/addons/outside/diagnosis/wrongsteps.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // The way back from a failure: the wrong value, or the step that never came, and what it depended on. A wrong step
 // explains the failure only if the trail passes through it.
@@ -47,4 +47,4 @@ private:
     NodeId m_stuck;
 };
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -112,4 +112,4 @@ Examiners unreadableExaminers()
     return {{anyFailure, as("field-not-sent", detectUnsentField)}, {anyFailure, examineUnreadable}};
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

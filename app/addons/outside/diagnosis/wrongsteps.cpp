@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 namespace {
 
@@ -181,4 +181,4 @@ Suspicion toSuspicion(const Inquiry& inquiry, const WrongStep& step)
     return {step.code, detection};
 }
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -4,7 +4,7 @@
 #include "app/addons/outside/diagnosis/statechecks.h"
 #include "app/addons/outside/diagnosis/suspicion.h"
 
-namespace ui::why::observed {
+namespace addon::diagnosis {
 
 // A step that breaks Figure 2 or 13. The probes show it in a node's variables, or the monitor in its messages.
 struct WrongStep : StateBreach {
@@ -19,4 +19,4 @@ WrongSteps wrongStepsOf(const Inquiry& inquiry);
 // With its sentence and its place.
 Suspicion toSuspicion(const Inquiry& inquiry, const WrongStep& step);
 
-} // namespace ui::why::observed
+} // namespace addon::diagnosis

@@ -6,11 +6,10 @@
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
+#include "raftcore/trace/json.h"
 #include "raftcore/trace/observe/witness.h"
 
 #include <QDir>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <algorithm>
 
@@ -80,11 +79,14 @@ bool beginsWithElection(const scenario::Scenario& item)
     if (item.steps.empty())
         return false;
     const scenario::Step& first = item.steps.front();
-    const QJsonObject election{{QStringLiteral("event"), QStringLiteral("role")},
-                               {QStringLiteral("to"), QStringLiteral("leader")}};
-    return first.until && scenario::isIn(first.in, scenario::standard)
-        && first.within == scenario::Step().within
-        && QJsonDocument::fromJson(QByteArray::fromStdString(first.until->json)).object() == election;
+    if (!first.until || first.until->event != "role")
+        return false;
+    const scenario::Condition& until = *first.until;
+    const bool isAnyLeader = until.nodes.empty() && until.distinct.empty()
+        && until.number == scenario::Number{1, scenario::Number::Is::AtLeast}
+        && trace::serialized(*until.members) == R"({"to":"leader"})";
+    return isAnyLeader && scenario::isIn(first.in, scenario::standard)
+        && first.within == scenario::Step().within;
 }
 
 bool asksAbout(const scenario::Step& step, bool (*isMeant)(const scenario::Condition&))

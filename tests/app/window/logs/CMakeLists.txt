@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(app_logs SOURCES tst_logpreview.cpp LINK app_window)
+raftarium_test(app_logs SOURCES tst_logpreview.cpp LINK addon_actions)

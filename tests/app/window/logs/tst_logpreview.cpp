@@ -2,7 +2,7 @@
 #include <QtTest>
 
 #include "app/addons/import/window/logpreview.h"
-#include "app/addons/import/window/sourceviewer.h"
+#include "app/window/runs/sourceviewer.h"
 #include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 

@@ -6,7 +6,7 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux OR RAFTARIUM_SANITIZE MATCHES thread)
   return()
 endif()
 raftarium_test(app_window_random SOURCES main.cpp chooser.cpp dialogs.cpp observation.cpp oracle.cpp user.cpp virtualtime.cpp
-  LINK app_window raftarium_translations TIMEOUT 900)
+  LINK addon_actions raftarium_translations TIMEOUT 900)
 
 # A play that takes more processor time counts as an endless loop. The slowest script checks an exercise for 200 students.
 set(processor_seconds 100)

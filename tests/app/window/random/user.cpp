@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tests/app/window/random/user.h"
 
+#include "app/addons/outside/window/outsidestart.h"
 #include "app/window/common/startoptions.h"
 #include "app/window/document/comparison.h"
 #include "app/window/document/document.h"
@@ -62,10 +63,10 @@ void User::start(const QString& kind, uint seed)
     m_window->start(options);
     options.isLab = kind == u"lab";
     if (kind == u"program") { // Its nodes only come up. Timers of their own would run in real time.
-        options.outside.emplace();
-        options.outside->seed = seed;
-        options.outside->hasDisks = true;
-        options.outside->command = {
+        raft::outside::Options& program = options.added.emplace<app::OutsideStart>().options;
+        program.seed = seed;
+        program.hasDisks = true;
+        program.command = {
             u"sed"_s, u"-nuE"_s,
             uR"(s/.*"node_id":("n.").*/{"src":\1,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}/p)"_s};
     }

@@ -9,7 +9,7 @@ namespace pinned {
 
 namespace {
 
-namespace says = ui::why::observed::says;
+namespace says = addon::diagnosis::says;
 
 // Each line of a list such as "a.go:3-5, 9" or "a.go:3-5 8?9", with its file. A line is not repeated at once.
 QStringList expandedLines(const QString& list)

@@ -12,7 +12,7 @@ namespace pinned {
 
 namespace {
 
-namespace says = ui::why::observed::says;
+namespace says = addon::diagnosis::says;
 using trace::Witnessed;
 
 const Witnessed& bodyAt(const Recording& run, std::uint64_t n)

@@ -10,7 +10,7 @@ namespace pinned {
 
 namespace {
 
-namespace says = ui::why::observed::says;
+namespace says = addon::diagnosis::says;
 
 bool has(const Nodes& nodes, const NodeId& node)
 {

@@ -9,7 +9,7 @@ namespace pinned {
 
 namespace {
 
-namespace reads = ui::why::observed::reads;
+namespace reads = addon::diagnosis::reads;
 using Words = const std::string&;
 
 QString captured(const std::string& text, const QString& pattern)

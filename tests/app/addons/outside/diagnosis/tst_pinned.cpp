@@ -28,7 +28,7 @@ namespace pinned {
 
 namespace {
 
-namespace observed = ui::why::observed;
+namespace diagnosis = addon::diagnosis;
 
 struct Replay {
     QString name;
@@ -38,7 +38,7 @@ struct Replay {
     std::vector<Claim> claims;                // all that the diagnosis can tell about it
     std::vector<std::string_view> breaches{}; // that the probes show in a test that passed
     std::vector<Claim> facts{};
-    observed::Complaint::Kind complaint{};
+    diagnosis::Complaint::Kind complaint{};
     NodeId named{}; // by the tester
 };
 
@@ -72,9 +72,9 @@ std::vector<Claim::Value> falsified(const Claim::Value& value, const Recording& 
 // What a failure of this kind must tell, given what its recording has. Of each list, one sentence is enough.
 std::vector<std::vector<std::string_view>> owedFacts(const Replay& run)
 {
-    namespace says = observed::says;
-    namespace reads = observed::reads;
-    using observed::Complaint;
+    namespace says = diagnosis::says;
+    namespace reads = diagnosis::reads;
+    using diagnosis::Complaint;
     const auto has = [&](std::string_view what, std::uint64_t from = 0) {
         return !run.recording.noneSeen(from, run.recording.end, what, {}, [](const auto&) { return true; });
     };
@@ -96,9 +96,9 @@ std::vector<std::vector<std::string_view>> owedFacts(const Replay& run)
     } else if (run.complaint == Complaint::WrongResult) {
         oweIf(has("returns"), {says::getEnded.sentence, says::writeEnded.sentence, says::putEnded.sentence});
         oweIf(has("returns"), {says::answeredClerk.sentence});
-    } else if (observed::standstill.has(run.complaint) && !run.named.isEmpty()) {
+    } else if (diagnosis::standstill.has(run.complaint) && !run.named.isEmpty()) {
         oweIf(has("state"), {says::hadVariables.sentence});
-    } else if (observed::standstill.has(run.complaint) && run.complaint != Complaint::NoVerdict) {
+    } else if (diagnosis::standstill.has(run.complaint) && run.complaint != Complaint::NoVerdict) {
         oweIf(has("waits") || has("holds"),
               {says::waitsAt.sentence, says::waitsAfter.sentence, says::goroutinesWait.sentence});
         oweIf(has("ran"), {says::waitsAfter.sentence});
@@ -123,41 +123,41 @@ class PinnedTest : public QObject {
         ui::why::Memory memory;
         const ui::why::Evidence evidence(state, state.t, store, index, &memory);
         Replay run{file.fileName(), isPinned, Recording(store), {}, {}};
-        ui::why::answerFailure(evidence, run.answer);
-        const observed::Inquiry inquiry(evidence,
-                                        ui::why::readAhead(memory, evidence.store, evidence.state.n));
+        diagnosis::answerFailure(evidence, run.answer);
+        const diagnosis::Inquiry inquiry(evidence,
+                                         diagnosis::readAhead(memory, evidence.store, evidence.state.n));
         for (const std::vector<Claim>& claims :
-             {observed::missingStep(inquiry), observed::lastSteps(inquiry)})
+             {diagnosis::missingStep(inquiry), diagnosis::lastSteps(inquiry)})
             run.claims.insert(run.claims.end(), claims.begin(), claims.end());
         // A detection that is outranked here may be told for another recording.
         const auto keep = [&](const std::vector<Claim>& claims) {
             run.claims.insert(run.claims.end(), claims.begin(), claims.end());
         };
-        for (const observed::Suspicion& suspicion : observed::suspicionsOf(inquiry))
+        for (const diagnosis::Suspicion& suspicion : diagnosis::suspicionsOf(inquiry))
             keep(suspicion.detection.evidence);
-        const observed::WrongSteps wrong = observed::wrongStepsOf(inquiry);
+        const diagnosis::WrongSteps wrong = diagnosis::wrongStepsOf(inquiry);
         std::map<std::string_view, std::size_t>
             kept; // Verifying is slow, and a mistake may be made thousands of times.
-        for (const observed::WrongStep& step : wrong) {
+        for (const diagnosis::WrongStep& step : wrong) {
             if (++kept[step.code->code] <= 3)
                 keep(step.evidence);
         }
-        keep(observed::Trail(inquiry, wrong).steps());
-        run.facts = observed::diagnose(inquiry).facts;
+        keep(diagnosis::Trail(inquiry, wrong).steps());
+        run.facts = diagnosis::diagnose(inquiry).facts;
         run.complaint = inquiry.complaint.kind;
         run.named = inquiry.complaint.node;
         keep(run.facts);
         for (const ui::why::Finding& finding : run.answer.findings)
             keep(finding.claims);
-        for (const observed::Violation& violation : inquiry.ledger.violations)
-            QVERIFY2(observed::Code::find(violation.why.code), qPrintable(run.name));
-        if (inquiry.complaint.kind == observed::Complaint::Passed && run.answer.findings.empty())
+        for (const diagnosis::Violation& violation : inquiry.ledger.violations)
+            QVERIFY2(diagnosis::Code::find(violation.why.code), qPrintable(run.name));
+        if (inquiry.complaint.kind == diagnosis::Complaint::Passed && run.answer.findings.empty())
             std::ranges::copy(kept | std::views::keys, std::back_inserter(run.breaches));
         // A correct service is not blamed, even if its test should fail. The same request in the log twice is legal.
         if (run.name.startsWith("none.kv-")) {
-            observed::Inquiry failed = inquiry;
-            failed.complaint.kind = observed::Complaint::WrongResult;
-            QVERIFY2(observed::diagnose(failed).findings.empty(), qPrintable(run.name));
+            diagnosis::Inquiry failed = inquiry;
+            failed.complaint.kind = diagnosis::Complaint::WrongResult;
+            QVERIFY2(diagnosis::diagnose(failed).findings.empty(), qPrintable(run.name));
         }
         m_replays.push_back(std::move(run));
     }
@@ -224,7 +224,7 @@ private Q_SLOTS:
         QStringList shown, missing;
         for (const Replay& run : m_replays)
             shown << (run.isPinned ? codesOf(run) : QStringList());
-        for (const observed::Cause& cause : observed::table::causes) {
+        for (const diagnosis::Cause& cause : diagnosis::table::causes) {
             const QString code = QString::fromUtf8(cause.code);
             if (!shown.contains(code) && !shown.contains("also-" + code))
                 missing << code;
@@ -301,7 +301,7 @@ private Q_SLOTS:
                     return std::ranges::count(kinds, fact.kind) > 0
                         && std::any_of(reasons.begin(), cause, [&](const ui::why::Reason& reason) {
                                return reason.sentence == fact.text
-                                   || (fact.kind == observed::says::waitsAt.sentence
+                                   || (fact.kind == diagnosis::says::waitsAt.sentence
                                        && reason.event == fact.events.front());
                            });
                 };
@@ -319,7 +319,7 @@ private Q_SLOTS:
         for (const Replay& run : m_replays) {
             const QStringList mishandled{"conflict-not-deleted", "prevlogterm-not-compared",
                                          "commits-beyond-match", "accepted-stale-term"};
-            const auto told = std::ranges::find(run.facts, observed::says::handledOn.sentence, &Claim::kind);
+            const auto told = std::ranges::find(run.facts, diagnosis::says::handledOn.sentence, &Claim::kind);
             if (!mishandled.contains(codesOf(run)[0]) || told == run.facts.end())
                 continue;
             const ui::why::Finding& finding = run.answer.findings.at(0);
@@ -361,7 +361,7 @@ private Q_SLOTS:
     void theFactsAreAboutTheNodeThatFailed()
     {
         for (const Replay& run : m_replays) {
-            if (run.named.isEmpty() || !observed::standstill.has(run.complaint))
+            if (run.named.isEmpty() || !diagnosis::standstill.has(run.complaint))
                 continue;
             for (const Claim& fact : run.facts)
                 QVERIFY2(run.recording.at(fact.events.front()).node == run.named,
@@ -393,7 +393,7 @@ private Q_SLOTS:
     {
         std::set<bool> kinds;
         for (const Replay& run : m_replays) {
-            if (run.complaint != observed::Complaint::Crash || run.answer.findings.empty())
+            if (run.complaint != diagnosis::Complaint::Crash || run.answer.findings.empty())
                 continue;
             const NodeId node = run.answer.findings.front().node;
             kinds.insert(node.isEmpty());
@@ -468,11 +468,11 @@ private Q_SLOTS:
         const trace::ClusterState& state = history.stateAt(Time(1'000'000));
         const index::RunIndex index = ui::indexOf(store);
         const ui::why::Evidence evidence(state, state.t, store, index);
-        QVERIFY(QString(ui::why::answerOrDiagnose(ui::why::aboutFailure(state, store), evidence).verdict)
+        QVERIFY(QString(diagnosis::answerOrDiagnose(ui::why::aboutFailure(state, store), evidence).verdict)
                     .contains("fails later"));
         for (const trace::NodeState& node : state.nodes) {
             const ui::why::Question question{ui::why::Ask::Term, ui::NodeRef{node.id}, {}, {}};
-            QVERIFY(QString(ui::why::answerOrDiagnose(question, evidence).verdict)
+            QVERIFY(QString(diagnosis::answerOrDiagnose(question, evidence).verdict)
                         .contains("started an election"));
         }
     }
@@ -482,7 +482,7 @@ private Q_SLOTS:
         const auto run = std::ranges::find_if(
             m_replays, [](const Replay& each) { return codesOf(each)[0] == "lock-taken-twice"; });
         QVERIFY(run != m_replays.end());
-        const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
+        const std::optional<diagnosis::CodePlace>& place = run->answer.findings.at(0).place;
         QVERIFY(place && place->line > 0);
         QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
         // It names the caller that holds the lock.
@@ -576,8 +576,8 @@ private Q_SLOTS:
     void longValuesAreShownWhereTheyDiffer()
     {
         const auto abridged = [](const std::string& wanted, const std::string& got) {
-            return observed::abridgedMessage(observed::parseComplaint("get wrong value, key 0, wanted:\n"
-                                                                      + wanted + "\n, got\n" + got + '\n'));
+            return diagnosis::abridgedMessage(diagnosis::parseComplaint("get wrong value, key 0, wanted:\n"
+                                                                        + wanted + "\n, got\n" + got + '\n'));
         };
         const std::string same(300, 'a'), shown(21, 'a');
         QCOMPARE(abridged(same + "x", same + "y"),
@@ -589,25 +589,25 @@ private Q_SLOTS:
 
     void aTestersMessageIsParsed()
     {
-        using observed::Complaint;
+        using diagnosis::Complaint;
         const Complaint order =
-            observed::parseComplaint("apply error: server 2 apply out of order, expected index 10, got 20");
+            diagnosis::parseComplaint("apply error: server 2 apply out of order, expected index 10, got 20");
         QVERIFY(order.kind == Complaint::OutOfOrder && order.node == NodeId("S2")
                 && order.index == Index(20));
         const Complaint commands =
-            observed::parseComplaint("apply error: commit index=3 server=1 105 != server=2 104");
+            diagnosis::parseComplaint("apply error: commit index=3 server=1 105 != server=2 104");
         QVERIFY(commands.kind == Complaint::DifferentCommands && commands.node == NodeId("S1")
                 && commands.index == Index(3));
-        QCOMPARE(observed::parseComplaint("one(set x (1)) failed to reach agreement").command, "set x (1)");
+        QCOMPARE(diagnosis::parseComplaint("one(set x (1)) failed to reach agreement").command, "set x (1)");
         // A long command pushes the rest out of the recorded message, and may contain any word.
-        const Complaint cut = observed::parseComplaint("one(snapshot");
+        const Complaint cut = diagnosis::parseComplaint("one(snapshot");
         QVERIFY(cut.kind == Complaint::NoAgreement && cut.command == "snapshot");
-        const Complaint odd = observed::parseComplaint("server 99999999999999999999999 is unwell, got ");
+        const Complaint odd = diagnosis::parseComplaint("server 99999999999999999999999 is unwell, got ");
         QVERIFY(odd.kind == Complaint::Unknown && odd.node.isEmpty() && odd.index.isZero());
         const Nodes nodes{NodeId("S1"), NodeId("S2"), NodeId("S12")};
-        QVERIFY(observed::onlyNodeIn("expected that S12's log grows", nodes) == NodeId("S12"));
-        QVERIFY(observed::onlyNodeIn("apply error: server 2 went backward", nodes) == NodeId("S2"));
-        QVERIFY(observed::onlyNodeIn("a majority (S1, S2) elects a leader in 12 s", nodes).isEmpty());
+        QVERIFY(diagnosis::onlyNodeIn("expected that S12's log grows", nodes) == NodeId("S12"));
+        QVERIFY(diagnosis::onlyNodeIn("apply error: server 2 went backward", nodes) == NodeId("S2"));
+        QVERIFY(diagnosis::onlyNodeIn("a majority (S1, S2) elects a leader in 12 s", nodes).isEmpty());
     }
 };
 

@@ -12,13 +12,13 @@
 namespace pinned {
 
 using namespace raft;
-using ui::why::observed::Bytes;
-using ui::why::observed::Claim;
-using ui::why::observed::ClaimKind;
-using ui::why::observed::Command;
-using ui::why::observed::Count;
-using ui::why::observed::Events;
-using ui::why::observed::Nodes;
+using addon::diagnosis::Bytes;
+using addon::diagnosis::Claim;
+using addon::diagnosis::ClaimKind;
+using addon::diagnosis::Command;
+using addon::diagnosis::Count;
+using addon::diagnosis::Events;
+using addon::diagnosis::Nodes;
 
 struct Packet {
     NodeId from, to;

@@ -9,7 +9,7 @@ namespace pinned {
 
 namespace {
 
-namespace says = ui::why::observed::says;
+namespace says = addon::diagnosis::says;
 
 bool saw(const Recording& run, std::uint64_t n, std::string_view what, const NodeId& node,
          const std::function<bool(const trace::Witnessed&)>& fits)

@@ -140,8 +140,8 @@ ui::why::Answer ask(const Lab& lab, ui::why::Ask what, const ui::Subject& about 
         ui::why::Reruns reruns(*lab.trace());
         return ui::why::prove(hypothesis, reruns, {}, &lab.options()).value_or(ui::why::Proof());
     };
-    ui::why::Answer answer = ui::why::answerOrDiagnose({what, about, {}, {}}, evidence);
-    ui::why::tellProgramCauses(evidence, answer);
+    ui::why::Answer answer = addon::diagnosis::answerOrDiagnose({what, about, {}, {}}, evidence);
+    addon::diagnosis::tellProgramCauses(evidence, answer);
     return answer;
 }
 

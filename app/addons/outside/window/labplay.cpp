@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "app/window/runs/labplay.h"
+#include "app/addons/outside/window/labplay.h"
 
 #include "app/addons/outside/golab/lockstep/lockstep.h"
 #include "app/addons/outside/golab/virtual/labbuild.h"

@@ -20,4 +20,6 @@ raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft
 OptionGroup examOptions();
 raft::Result<std::vector<raft::exam::Item>> readExamItems(const QCommandLineParser& parser);
 
+void addOutsideUsage(Usage& window); // Adds the options with which the window runs another program.
+
 } // namespace app

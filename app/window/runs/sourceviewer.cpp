@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "app/addons/import/window/sourceviewer.h"
+#include "app/window/runs/sourceviewer.h"
 
 #include "raftcore/files/input.h"
 #include "raftcore/files/terminaltext.h"

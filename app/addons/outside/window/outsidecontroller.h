@@ -2,9 +2,10 @@
 #pragma once
 
 #include "app/addons/outside/exam/exam.h"
+#include "app/addons/outside/window/labplay.h"
+#include "app/window/common/extensions.h"
 #include "app/window/common/windowcontext.h"
 #include "app/window/document/activity.h"
-#include "app/window/runs/labplay.h"
 
 class QComboBox;
 class QPlainTextEdit;
@@ -16,15 +17,13 @@ class ElidedLabel;
 
 namespace app {
 
-class LessonController;
-
 // Runs another program's Raft. A bar under the picture lists its runs and shows its output. The program ends when the
 // window shows something else, unless that is an item of its exam on our own nodes.
 class OutsideController : public QObject, public Activity {
     Q_OBJECT
 
 public:
-    OutsideController(const WindowContext& context, LessonController& lessons);
+    explicit OutsideController(const WindowParts& parts);
 
     // With items, the program takes that exam.
     void start(const raft::outside::Options& options, std::vector<raft::exam::Item> items = {});
@@ -49,6 +48,9 @@ private:
     void report(const QString& problem, bool isDiagnosed);
     void finish(raft::outside::Program::Outcome outcome, const QString& text);
     void review();
+    bool tellAttempt();
+    void askWhyItFailed();
+    void showFailureOfRecording();
     void keep(const std::shared_ptr<const raft::trace::TraceStore>& trace);
 
     const WindowContext& m_context;

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: MIT
-#include "app/window/runs/outsidecontroller.h"
+#include "app/addons/outside/window/outsidecontroller.h"
 
 #include "app/window/bars/topbar.h"
 #include "app/window/document/document.h"
 #include "app/window/layout/panels.h"
 #include "app/window/layout/showpanel.h"
+#include "app/window/runs/fileopener.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/files/output.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
@@ -14,6 +18,7 @@
 #include "ui/theme/elidedlabel.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
+#include "ui/why/whyview.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -66,10 +71,10 @@ struct OutsideController::JudgedRun {
     }
 };
 
-OutsideController::OutsideController(const WindowContext& context, LessonController& lessons)
-    : m_context(context)
-    , m_lessons(lessons)
-    , m_saving(&context.window)
+OutsideController::OutsideController(const WindowParts& parts)
+    : m_context(parts.context)
+    , m_lessons(parts.lessons)
+    , m_saving(&m_context.window)
     , m_bar(new QWidget)
     , m_choice(new QComboBox)
     , m_news(new ui::ElidedLabel)
@@ -93,12 +98,12 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     grid->addWidget(m_output, 2, 0, 1, 3);
     grid->setColumnStretch(0, 1);
     m_bar->hide();
-    context.belowPicture.insertWidget(0, m_bar);
+    m_context.belowPicture.insertWidget(0, m_bar);
 
     connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
     connect(m_choice, &QComboBox::activated, this, [this](int row) {
         show(m_runs[static_cast<std::size_t>(row)], [this] {
-            m_lessons.tellAttempt();
+            tellAttempt();
             review();
         });
         refresh();
@@ -109,20 +114,23 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
         else
             m_context.document.abandon([this] { launch(); });
     });
-    connect(&context.session, &ui::Session::violated, this, [this] {
+    connect(&m_context.session, &ui::Session::violated, this, [this] {
         const QString inspector = QStringLiteral("inspector"); // It shows the proof.
         if (m_context.keeper.hasOutside() && m_context.panels.dock(inspector)->isHidden())
             m_context.panels.show(inspector);
     });
-    connect(&context.session, &ui::Session::clusterFailed, this, &OutsideController::tellOfLab);
-    connect(&context.themes, &ui::ThemeManager::changed, this, &OutsideController::refresh);
-    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
+    connect(&m_context.session, &ui::Session::clusterFailed, this, &OutsideController::tellOfLab);
+    connect(&m_context.session, &ui::Session::readingFinished, this,
+            &OutsideController::showFailureOfRecording);
+    connect(&parts.opener, &FileOpener::shownAlone, this, &OutsideController::showFailureOfRecording);
+    connect(&m_context.themes, &ui::ThemeManager::changed, this, &OutsideController::refresh);
+    connect(&m_context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
         if (m_context.keeper.hasOutside())
             tellOfLab();
         else if (&m_context.document.activity() == this) // Its branch was deleted.
             m_context.document.setActivity(nullptr);
     });
-    connect(&context.document, &Document::changed, this, [this] {
+    connect(&m_context.document, &Document::changed, this, [this] {
         if (!m_context.keeper.hasOutside())
             leave();
         else if (m_context.document.isFreeRun())
@@ -375,8 +383,8 @@ void OutsideController::review()
         if (bad != m_runs.end() && showsNewestRun()
             && (*bad == m_shown || !m_context.document.hasUnsavedWork())) {
             show(*bad, [this] {
-                if (!m_lessons.tellAttempt())
-                    m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
+                if (!tellAttempt())
+                    m_options.isVirtual ? askWhyItFailed() : askWhy(m_context);
             });
         }
         if (!isOver)
@@ -387,6 +395,39 @@ void OutsideController::review()
     if (m_shown && m_shown->isJudged() && m_context.session.cluster() == m_shown->cluster.get())
         m_context.session.setJudgement(m_shown->judge.judgement());
     refresh();
+}
+
+// Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
+bool OutsideController::tellAttempt()
+{
+    auto attempt = raft::exam::performanceIn(*m_context.session.trace());
+    if (!attempt)
+        return false;
+    if (attempt->proof && !attempt->report.passed()) {
+        const ui::Story story = ui::Narrator().tell(*attempt->proof);
+        attempt->report.failures.front().message = story.subject + " " + story.sentence;
+    }
+    return m_lessons.tellFinishedRun(std::move(attempt->scenario), std::move(attempt->report));
+}
+
+void OutsideController::askWhyItFailed()
+{
+    m_context.session.seekEvent(m_context.session.trace()->size());
+    askWhy(m_context);
+    shownPanel<ui::WhyView>(m_context, "why").showMistake();
+}
+
+// The recording of a test that failed or broke a rule opens at its diagnosis, unless the user has moved on while it
+// was read.
+void OutsideController::showFailureOfRecording()
+{
+    ui::Session& session = m_context.session;
+    if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header())
+        || tellAttempt())
+        return;
+    if (ui::why::hasFailedBy(session.trace()->size(), *session.trace())
+        || !session.index().timeline().violations().empty())
+        askWhyItFailed();
 }
 
 // A rare failure must outlive the window, but nothing is written into the user's project.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "app/support/outsideoptions.h"
+#include "app/addons/outside/options/outsideoptions.h"
 
 #include "app/addons/outside/host/dialect.h"
 #include "app/support/commandline.h"
@@ -119,6 +119,40 @@ OptionGroup examOptions()
         {{QStringLiteral("items"), QStringLiteral("PATH"),
           Tr::tr(
               "Stage this scenario, or all in this folder, in place of the exam's own. May be repeated.")}}};
+}
+
+void addOutsideUsage(Usage& window)
+{
+    OptionGroup outside{
+        QCoreApplication::translate("app::start", "Your own Raft"),
+        {{QStringLiteral("exam"),
+          {},
+          QCoreApplication::translate(
+              "app::start", "Watch the exam of the lab in this directory, or of the program after --.")},
+         {QStringLiteral("tap"),
+          {},
+          QCoreApplication::translate("app::start",
+                                      "Watch the tests of an MIT 6.5840 lab. The command follows --.")},
+         {QStringLiteral("exec"), QStringLiteral("FILE"),
+          QCoreApplication::translate(
+              "app::start",
+              "Run three nodes that speak Maelstrom's protocol. The program's arguments follow --.")},
+         {QStringLiteral("etcd"),
+          {},
+          QCoreApplication::translate(
+              "app::start",
+              "Run three real etcd members. Another etcd program and its options may follow --.")}}};
+    const OptionGroup shared = outsideOptions();
+    for (const std::vector<Option>* options : {&shared.common, &shared.more}) {
+        for (const Option& option : *options)
+            (option.name == u"play" || option.name == u"until-failure" ? outside.common : outside.more)
+                .push_back(option);
+    }
+    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}}))
+        outside.more.push_back(option);
+    window.groups.insert(window.groups.end() - 1, outside);
+    window.arguments += QStringLiteral(" [-- PROGRAM...]");
+    window.examples << QStringLiteral("raftarium --tap -- go test -run 3A");
 }
 
 raft::Result<std::vector<raft::exam::Item>> readExamItems(const QCommandLineParser& parser)
