@@ -23,8 +23,9 @@ INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 # Most of Clang's time goes into headers and templates that all sources share. So the libraries of each of these
 # folders are one unit, in which names must be unique. The longest folder that fits a file decides, so a library whose
 # names clash with those of its neighbors can be listed by itself.
-FOLDERS = ("app", "app/window", "raftcore", "raftcore/analysis", "app/addons/outside", "raftcore/platform/windows",
-           "raftcore/teaching", "ui", "ui/alight", "ui/charts", "ui/cluster", "ui/spacetime", "ui/theme", "ui/timeline")
+FOLDERS = ("app", "app/addons", "app/addons/outside", "app/window", "raftcore", "raftcore/analysis",
+           "raftcore/platform/windows", "raftcore/teaching", "ui", "ui/alight", "ui/charts", "ui/cluster",
+           "ui/spacetime", "ui/theme", "ui/timeline")
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "raftarium", "checks")
 CACHE_SECONDS = 30 * 24 * 3600  # A clean result that has not been used for so long is deleted.
 # Like GCC in common.sh, Clang saves almost a tenth of its time with these settings of glibc's malloc.

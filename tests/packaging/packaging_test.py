@@ -5,9 +5,11 @@ usage: packaging_test.py BUILD_DIRECTORY [TEST ...]
 """
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -17,6 +19,11 @@ BUILD = Path(sys.argv.pop(1)).resolve()
 
 def without(*packages):
     return [f"-DCMAKE_DISABLE_FIND_PACKAGE_{package}=ON" for package in packages]
+
+
+def reusing_objects(folder):
+    launcher = f"{sys.executable};{SOURCE}/tests/packaging/reuse_objects.py;{BUILD};{folder}"
+    return [] if os.environ.get("RAFTARIUM_COMPILE_ALL") else [f"-DCMAKE_CXX_COMPILER_LAUNCHER={launcher}"]
 
 
 def public_headers():
@@ -95,15 +102,48 @@ class Library(Case):
             self.assertEqual(set(included) - installed, set(), file)
 
     def test_a_subproject_leaves_its_parent_alone(self):
-        launcher = f"-DCMAKE_CXX_COMPILER_LAUNCHER={sys.executable};{SOURCE}/tests/packaging/reuse_objects.py;{BUILD}"
-        options = [] if os.environ.get("RAFTARIUM_COMPILE_ALL") else [launcher]
         for how, has_qt in (("add_subdirectory", True), ("FetchContent", True), ("FetchContent", False)):
-            self.consume(how, *options, has_qt=has_qt)
+            self.consume(how, *reusing_objects("raftarium"), has_qt=has_qt)
             self.assertIn("\nCMAKE_BUILD_TYPE:STRING=\n", (self.place / "build/CMakeCache.txt").read_text())
             self.assertEqual({folder.name for folder in (self.place / "build/raftarium").iterdir()}
                              & {"raftcore", "app", "ui", "tests"}, {"raftcore"})
             self.call("cmake", "--install", "build", "--prefix", self.place / "prefix")
             self.assertEqual(sorted(file.name for file in (self.place / "prefix").rglob("*")), ["bin", "majority"])
+
+
+class Core(Case):
+    def test_it_builds_and_runs_without_the_sources_of_the_addons(self):
+        def left_out(folder, names):
+            return [name for name in names
+                    if name in (".git", "addons") or Path(folder) == SOURCE and name.startswith("build")]
+
+        shutil.copytree(SOURCE, self.place / "source", ignore=left_out)
+        self.call("cmake", "-GNinja", "-Ssource", "-Bbuild", "-DRAFTARIUM_ADDONS=OFF", *reusing_objects("."))
+        self.call("cmake", "--build", "build", "--parallel", "2")
+        self.call("cmake", "--install", "build", "--prefix", self.place)
+        cli, window = self.place / "bin/raftarium-cli", self.place / "bin/raftarium"
+        self.assertNotIn("libzip", self.call("readelf", "--dynamic", cli, window))
+
+        self.call(cli, "scenario", "run", "07-figure-7")
+        self.call(cli, "lab", "--for", "2s", "--kill", "leader@1s", "--trace", "run.raftlog")
+        self.assertIn("crash", self.call(cli, "why", "run.raftlog"))
+        self.assertIn("<html", self.call(cli, "trace", "export", "--format", "html", "run.raftlog"))
+        recording = SOURCE / "tests/app/addons/outside/diagnosis/recordings/accepted-stale-term.probed-place.raftlog.gz"
+        self.assertIn("cannot diagnose", self.call(cli, "why", recording))
+        for command in "tap", "grade", "trace import run.raftlog", "trace export --format csv run.raftlog":
+            refused = subprocess.run([cli, *command.split()], cwd=self.place, text=True, capture_output=True,
+                                     check=False)
+            self.assertEqual(refused.returncode, 2, command)
+            self.assertRegex(refused.stderr, "no command|html")
+
+        offscreen = ["env", "-i", f"HOME={self.place}", "LANG=C.UTF-8", "QT_QPA_PLATFORM=offscreen", window]
+        self.assertNotIn("--tap", self.call(*offscreen, "--help-all"))
+        with subprocess.Popen([*offscreen, "--data", self.place / "disks"]) as shown:
+            while shown.poll() is None and len(list(self.place.glob("disks/S?.*"))) < 5:  # The window comes first.
+                time.sleep(0.1)
+            self.assertIsNone(shown.poll())
+            shown.terminate()
+        self.assertEqual(shown.returncode, 0)
 
 
 class Debian(Case):

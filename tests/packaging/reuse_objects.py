@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: MIT
-"""A compiler launcher that gives a subproject build the library's objects from the main build.
+"""A compiler launcher that gives another build of our sources the objects of the main build.
 
-usage: reuse_objects.py MAIN_BUILD COMPILER ARGUMENTS...
+usage: reuse_objects.py MAIN_BUILD FOLDER COMPILER ARGUMENTS...
 
-The preprocessor still runs with the subproject's own flags, so a missing include path fails as it would. A unit that
-the main build compiles with precompiled headers is compiled anew, because they can hide a missing include.
+FOLDER is where the other build puts our objects, relative to its top. The preprocessor still runs with that build's own
+sources and flags, so a missing header fails as it would. Precompiled headers can hide a missing include, so a unit is
+compiled again unless both builds use them for it, or neither does.
 """
 import json
 import os
@@ -13,12 +14,14 @@ import subprocess
 import sys
 from pathlib import Path
 
-main, command = Path(sys.argv[1]), sys.argv[2:]
+main, folder, command = Path(sys.argv[1]), sys.argv[2], sys.argv[3:]
 output = Path(command[command.index("-o") + 1])
-if output.parts[0] == "raftarium":
-    same = Path(*output.parts[1:])
+if output.is_relative_to(folder):
+    same = output.relative_to(folder)
+    is_precompiled = any("cmake_pch" in word for word in command)
     commands = [entry["command"] for entry in json.loads((main / "compile_commands.json").read_text(encoding="utf-8"))]
-    if any(f" -o {same} " in each and "cmake_pch" not in each for each in commands) and (main / same).exists():
+    if any(f" -o {same} " in each and ("cmake_pch" in each) == is_precompiled for each in commands) \
+            and (main / same).exists():
         subprocess.run([*command, "-E"], check=True)
         shutil.copyfile(main / same, output)
         sys.exit()

@@ -11,6 +11,7 @@ import subprocess
 import sys
 from pathlib import Path, PurePosixPath
 
+PARTS = ("raftcore", "ui", "app")
 CORE = {"Core"}
 PLAIN = CORE | {"Network"}  # what runs without a display
 WINDOW = PLAIN | {"Gui", "Widgets", "Svg"}
@@ -26,7 +27,9 @@ VIEW = WATCHED | {"ui/session", "ui/theme", "ui/actions", "ui/accessible"}
 IN_WINDOW = {"raftcore", "ui", "app/support", "app/page"}
 # Each of these may use those before it. The files at the top of app/window compose them all.
 WINDOW_PARTS = [f"app/window/{name}" for name in
-                "common bars document layout logs experiments tour scenarios runs actions".split()]
+                "common bars document layout experiments tour scenarios runs actions".split()]
+# Each add-on, with the others that it builds on.
+ADDONS = {"observe": [], "outside": ["observe"], "export": [], "import": ["observe", "export"], "gradebook": ["export"]}
 
 # folder: (the folders it may include and link, the Qt modules it may use). A folder stands for all that is in it, and
 # the longest one that fits a file decides. Folders that share a row may use each other if the row names their parent,
@@ -35,7 +38,7 @@ RULES = {
     "raftcore/consensus": (set(), set()),
     "raftcore/platform": (set(), set()),  # every folder below may use these four
     "raftcore/text": (set(), CORE),
-    "raftcore/files": (core("consensus"), set()),
+    "raftcore/files": (core("consensus"), CORE),
     "raftcore/jobs": (set(), CORE),
     "raftcore/wire": (core("consensus"), PLAIN),
     "raftcore/storage": (core("consensus"), PLAIN),
@@ -47,24 +50,30 @@ RULES = {
     "raftcore/analysis": (RUNS | core("analysis"), CORE),
     "raftcore/scenario": (RUNS | core("analysis"), PLAIN),
     "raftcore/teaching": (RUNS | core("analysis scenario teaching"), PLAIN),
-    "app/addons/outside": (RUNS | core("analysis scenario outside"), PLAIN),
     "ui/theme": (core("consensus"), WINDOW),
     "ui/charts": (VIEW, WINDOW | {"Charts"}),
     "ui": (VIEW, WINDOW),
     "app/window": (IN_WINDOW | set(WINDOW_PARTS), WINDOW),
     **{part: (IN_WINDOW | set(WINDOW_PARTS[:place]), WINDOW) for place, part in enumerate(WINDOW_PARTS)},
     "app": ({"raftcore", "app/support", "app/page"}, PLAIN),
+    # No row above names an add-on. Only the parts "cli" and "window" of an add-on know the programs.
+    "app/addons": ({*PARTS}, WINDOW),
+    **{f"app/addons/{name}": ({"raftcore", f"app/addons/{name}", *(f"app/addons/{each}" for each in others)}, PLAIN)
+       for name, others in ADDONS.items()},
+    "app/addons/outside/options": ({"raftcore", "app/support", "app/addons/outside"}, PLAIN),
+    **{f"app/addons/{name}/cli": ({"raftcore", "app/support", "app/cli", f"app/addons/{name}"}, PLAIN) for name in ADDONS},
+    **{f"app/addons/{name}/window": (IN_WINDOW | {"app/window", f"app/addons/{name}"}, WINDOW) for name in ADDONS},
 }
 # The few views that use more.
 ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"} | core("analysis/sequence"),
         "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs", "ui/votes"},
         "ui/position": {"ui/dialogs", "ui/logs"},
-        "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
-GROUPS = core("analysis teaching outside") | {"app/window"}  # each of their subfolders counts as a folder
+        "ui/packets": core("wire")}
+# Each subfolder of these counts as a folder.
+GROUPS = core("analysis teaching") | {"app/window", "app/addons", *(f"app/addons/{name}" for name in ADDONS)}
 BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files", "raftcore/jobs"]
 RULES = {folder: (uses | set(BASE[1:BASE.index(folder) if folder in BASE else None]), modules)
          for folder, (uses, modules) in RULES.items()}
-PARTS = ("raftcore", "ui", "app")
 
 # The safety monitor judges the nodes by what they say; it must not borrow their reasoning.
 CHECK_MAY_READ = {"types.h", "names.h", "packetid.h", "result.h", "fields.h", "entry.h", "message.h", "why.h",
@@ -110,9 +119,11 @@ def files_of(root):
     return [PurePosixPath(name) for name in sorted(set(names)) if name and (root / name).is_file()]
 
 def folder_of(path):
-    """The folder a rule speaks of: its first two parts, or three in a group. None for what lies elsewhere."""
+    """The folder a rule speaks of: its first two parts, and one more for each group. None for what lies elsewhere."""
     parts = PurePosixPath(path).parts
-    depth = 3 if len(parts) > 3 and "/".join(parts[:2]) in GROUPS else 2
+    depth = 2
+    while len(parts) > depth + 1 and "/".join(parts[:depth]) in GROUPS:
+        depth += 1
     return "/".join(parts[:depth]) if len(parts) > 2 and parts[0] in PARTS else None
 
 def matches(folder, patterns):
@@ -282,6 +293,8 @@ class Checker:
                     self.offend(path, number, f"{folder} may not link Qt {module}")
                 elif not rule and module == "Charts" and path.parts[:3] != ("tests", "ui", "charts"):
                     self.offend(path, number, "Qt Charts is linked by ui/charts alone")
+            if rule and re.search(r"\baddon_\w", line) and not matches(folder, ["app/addons"]):
+                self.offend(path, number, f"{folder} may not link an add-on")
             for part, name in TARGET.findall(line):
                 places = [*self.root.glob(f"{part}/{name}"), *self.root.glob(f"{part}/*/{name}"), self.root / part / name]
                 target = folder_of(places[0].relative_to(self.root) / "CMakeLists.txt")

@@ -95,13 +95,20 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("raftcore/trace", "raftcore/cluster"), ("raftcore/analysis/check", "raftcore/node"),
                                ("raftcore/node", "raftcore/analysis/index"), ("raftcore/cluster", "raftcore/analysis/check"),
                                ("raftcore/cluster", "ui/session"), ("raftcore/analysis/why", "raftcore/scenario"),
-                               ("raftcore/analysis/why", "app/addons/outside/diagnosis"),
-                               ("raftcore/teaching/page", "app/addons/outside/exam"), ("ui/logs", "raftcore/analysis/check"),
+                               ("ui/logs", "raftcore/analysis/check"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
                                ("ui/theme", "ui/session"),
                                ("app/cli", "ui/session"), ("app/cli", "app/window"),
                                ("app/support", "ui/session"), ("app/window", "app/cli")):
             self.assert_include_reported(folder, f'"{target}/x.h"', f"{folder} may not include {target}")
+
+    def test_the_core_names_no_addon(self):
+        for folder in "raftcore/analysis/why", "ui/why", "app/support", "app/cli", "app/window", "app/window/runs":
+            for addon in "app/addons", "app/addons/export", "app/addons/outside/diagnosis":
+                self.assert_include_reported(folder, f'"{addon}/x.h"', f"{folder} may not include {addon}")
+            self.assert_reported(f"{folder}/CMakeLists.txt", CMAKE_SPDX + "x(LINK addon_export)\n", 2, "an add-on")
+        self.assert_include_reported("app/addons/export", '"app/addons/import/x.h"', "may not include")
+        self.assert_include_reported("app/addons/import/cli", '"app/window/x.h"', "may not include")
 
     def test_the_parts_of_the_window_use_only_earlier_ones(self):
         parts = repository_rules.WINDOW_PARTS

@@ -3,4 +3,4 @@ raftarium_library(addon_import COLD
   SOURCES
     addresses.cpp claims.cpp dialects.cpp etcd.cpp events.cpp grammar.cpp hashicorp.cpp layout.cpp log.cpp messages.cpp names.cpp
     patterns.cpp preview.cpp runs.cpp sentences.cpp shape.cpp shiviz.cpp stepdowns.cpp times.cpp
-  LINK addon_observe raftcore_trace Qt6::Core)
+  LINK addon_export addon_observe raftcore_trace Qt6::Core)

@@ -26,24 +26,31 @@ def scene_architecture_parts(studio):
         box("user", FRONT, "Window, command line, scenario", "give commands to a Cluster"),
         box("core", CLUSTER, "ClusterCore", "scheduler, faults, clients"),
         box("nodes", CLUSTER, "Nodes", "Raft and a state machine"),
-        box("live", CLUSTER, "Live", "UDP, SQLite"),
-        box("lab", CLUSTER, "The Lab", "memory, virtual time"),
-        box("other", CLUSTER, "Another program", "with its own nodes"),
+        box("world", CLUSTER, "Live, or the Lab", "UDP and SQLite, or virtual time"),
         box("trace", TRACE, "Trace", "every event, in order"),
         box("state", READER, "State", "at the playhead"),
         box("index", READER, "Index", "of the whole run"),
         box("monitor", READER, "Safety monitor", "adds violations"),
-        box("files", READER, "Recordings", "and text exports"),
+        box("files", READER, "Recordings", "keep a run"),
         box("views", FRONT, "Views, narration, Why", "never ask a node"),
+        box("other", FRONT, "Other programs", "a third world, and a diagnosis"),
+        box("logs", FRONT, "Log import", "makes a trace"),
+        box("exports", FRONT, "Exports", "for other tools"),
+        box("grades", FRONT, "Gradebook", "grades a class"),
     ], """
-        user -> core [label="  commands", weight=9]
-        subgraph cluster_worlds { label="One of three worlds"; live; lab; other }
-        { rank=same; nodes -> core [dir=both]; core -> lab [dir=both, minlen=2, lhead=cluster_worlds] }
-        live -> lab -> other [style=invis, weight=9]
-        core -> trace [label="  events", weight=9]
-        trace -> { state index files }
-        trace -> monitor [dir=both]
-        { state index } -> views
+        subgraph cluster_core {
+            label="The core"
+            user -> core [label="  commands", weight=9]
+            { rank=same; nodes -> core -> world [dir=both] }
+            core -> trace [label="  events", weight=9]
+            trace -> { state index files }
+            trace -> monitor [dir=both]
+            { state index } -> views
+            { monitor files } -> views [style=invis]
+        }
+        subgraph cluster_addons { label="Add-ons"; grades; exports; logs; other }
+        views -> logs [dir=back, label="  build on", minlen=2, ltail=cluster_core, lhead=cluster_addons]
+        views -> { other exports grades } [style=invis, minlen=2]
     """)
 
 

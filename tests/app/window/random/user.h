@@ -1,4 +1,21 @@
 // SPDX-License-Identifier: MIT
+// The steps of a script:
+//   start lab 1             The first step: lab, live or program, and a seed
+//   do node.kill S2         An action, by its id
+//   click Preview, row 2    A button, and a row of the lesson editor
+//   type cut s1 s2          A query in the palette
+//   lesson NAME, open FILE  Opens a built-in lesson or exercise, or a file that an earlier step saved.
+//   next 3, wait 80 ms      Goes on by captions, or by cluster time.
+//   play 300 ms             Plays at real time, and pauses. The picture must then show where the cluster
+//                           stands. Every fourth seed does this often, under a stream of writes.
+//   steps 9                 Steps forward and back again. Each step must show its sentence, and the way
+//                           back must pass the same moments.
+//   size 1280 720, glance deResizes the window, or checks its text once in another language.
+//   crash                   Opens a new window on the files as they are. do cluster.quit also opens a new
+//                           window.
+//   see TEXT                Fails unless a label or one of the run's commands has this text.
+//   > Save > a              After a step, the answers to its dialogs: a button or a file's name. OK 17
+//                           fills in a form from the seed 17.
 #pragma once
 
 #include "app/window/mainwindow.h"
