@@ -39,6 +39,7 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.10.0" date="2027-01-09"/>
     <release version="0.9.0" date="2027-01-04"/>
     <release version="0.8.0" date="2027-01-02"/>
     <release version="0.7.0" date="2027-01-01"/>

@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 4.4)
 project(RaftariumExamples LANGUAGES CXX)
 
 if(NOT TARGET Raftarium::node)
-  find_package(Raftarium 0.9 REQUIRED)
+  find_package(Raftarium 0.10 REQUIRED)
 endif()
 foreach(example counter first hello kvserver)
   add_executable(${example} ${example}.cpp)

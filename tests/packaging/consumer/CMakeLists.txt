@@ -4,7 +4,7 @@ cmake_minimum_required(VERSION 4.4)
 project(Consumer LANGUAGES CXX)
 
 if(HOW STREQUAL "find_package")
-  foreach(version 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9)
+  foreach(version 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9 0.10)
     find_package(Raftarium ${version} REQUIRED ${COMPONENTS})
   endforeach()
 elseif(HOW STREQUAL "FetchContent")
