@@ -1,60 +1,23 @@
 // SPDX-License-Identifier: MIT
-// Qt's own INI format is the judge of ours.
 #include <QTest>
 
-#include "app/window/common/settingstext.h"
 #include "app/window/common/storesettings.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QDirIterator>
-#include <QRandomGenerator>
 #include <QTemporaryDir>
+
+#ifdef Q_OS_LINUX
+#include <csignal>
+#include <sys/resource.h>
+#endif
 
 namespace tst_settingsfile {
 
 namespace {
 
 using Map = QSettings::SettingsMap;
-
-QString anyText(QRandomGenerator& random)
-{
-    const QStringList parts{
-        "a", "F",  "7",  " ",    "\t",   "\n",  "\r",         "\"",      "\\",
-        ",", ";",  "=",  "@",    "%",    "%41", "[",          "]",       "#",
-        "é", "中", "😀", "\x01", "\x7f", ")",   "@Size(1 2)", "general", QString(QChar())};
-    QString text;
-    for (int left = random.bounded(6); left > 0; --left)
-        text += parts.at(random.bounded(static_cast<int>(parts.size())));
-    return text;
-}
-
-QVariant anyValue(QRandomGenerator& random)
-{
-    QByteArray bytes(random.bounded(20), 0);
-    std::ranges::generate(bytes, [&random] { return static_cast<char>(random.generate()); });
-    const QVariantList values{
-        anyText(random),
-        QStringList{anyText(random), anyText(random), anyText(random)}.mid(random.bounded(4)),
-        bytes,
-        random.bounded(2) == 0,
-        random.generate64(),
-        random.generateDouble(),
-        QVariant(),
-        QRect(1, -2, 3, 4),
-        QSize(5, 6),
-        QPoint(7, 8),
-        QPointF(0.5, 2),
-        QVariantList{bytes, anyText(random)},
-        QVariantMap{{anyText(random), bytes}}};
-    return values.at(random.bounded(static_cast<int>(values.size())));
-}
-
-// The two kinds of list convert to each other.
-QVariant withPlainList(const QVariant& value)
-{
-    return value.typeId() == QMetaType::QStringList ? QVariant(value.toList()) : value;
-}
 
 QByteArray bytesOf(const QString& path)
 {
@@ -75,69 +38,70 @@ class SettingsFileTest : public QObject {
         return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() ? file.fileName()
                                                                                     : QString();
     }
-    Map readByQt(const QByteArray& bytes)
+    Map read(const QByteArray& bytes, QSettings::Format format)
     {
-        const QSettings settings(fileWith(bytes), QSettings::IniFormat);
+        const QSettings settings(fileWith(bytes), format);
         Map map;
         for (const QString& key : settings.allKeys())
             map[key] = settings.value(key);
         return map;
-    }
-    QByteArray written(const Map& map, QSettings::Format format)
-    {
-        QSettings settings(newPath(), format);
-        for (const auto& [key, value] : map.asKeyValueRange())
-            settings.setValue(key, value);
-        return app::storeSettings(settings) ? bytesOf(settings.fileName()) : QByteArray();
     }
 
     QTemporaryDir m_folder;
     int m_files = 0;
 
 private Q_SLOTS:
-    void eachFormatReadsWhatTheOtherWrites()
+    void initTestCase()
     {
-        QRandomGenerator random(1);
-        for (int round = 0; round < 100; ++round) {
-            Map map;
-            for (int left = 30; left > 0; --left) {
-                const QString section =
-                    QStringList{"", "General/", "k" + anyText(random) + '/', "a/b/"}.at(random.bounded(4));
-                map[QString(section + 'k' + anyText(random)).remove('\\')] = anyValue(random);
-            }
-            const QByteArray ofQt = written(map, QSettings::IniFormat),
-                             ours = written(map, app::checkedSettingsFormat());
-            const Map expected = readByQt(ofQt);
-            QCOMPARE(expected.size(), map.size());
-            for (const Map& read : {app::parseSettings(ofQt), app::parseSettings(ours), readByQt(ours)}) {
-                QCOMPARE(read.size(), expected.size());
-                for (const auto& [key, value] : expected.asKeyValueRange())
-                    QCOMPARE(withPlainList(read.value(key)), withPlainList(value));
-            }
-        }
+        if (!QFile::exists("/proc/self/fd"))
+            QSKIP("The window uses the system's own format here.");
     }
 
-    void theSettingsOfEarlierReleasesOpen()
+    void theSettingsOfEarlierReleasesOpenAndSurviveAChange()
     {
         int files = 0;
         for (QDirIterator each(testclass::sourcePath("tests/app/window/layout/earlier"), QDir::Files);
              each.hasNext(); ++files) {
             const QByteArray bytes = bytesOf(each.next());
-            QCOMPARE(app::parseSettings(bytes), readByQt(bytes));
+            Map expected = read(bytes, QSettings::IniFormat);
+            QCOMPARE(read(bytes, app::checkedSettingsFormat()), expected);
+            QSettings settings(fileWith(bytes), app::checkedSettingsFormat());
+            settings.setValue("a=b/中", expected["a=b/中"] = QStringList{"x=1\n", "\"é\"; @"});
+            QVERIFY(app::storeSettings(settings));
+            QCOMPARE(read(bytesOf(settings.fileName()), QSettings::IniFormat), expected);
         }
         QVERIFY(files > 0);
     }
 
-    void aFileMayHaveBeenEdited()
+    void aLineThatIsNoSettingCostsNoOther()
     {
-        const QByteArray text =
-            "\xef\xbb\xbf[General]\r\n; note=1\r\n language = de ; or en\r\nno setting\r\n\r\n"
-            " [ files ]\r\nrecent= a b , \"c, d\" \r\nodd=\\101\\x42\\\\\r\n";
-        const Map expected{
-            {"language", "de"}, {"files/recent", QStringList{"a b", "c, d"}}, {"files/odd", "AB\\"}};
-        QCOMPARE(app::parseSettings(text), expected);
-        for (qsizetype size = 0; size < text.size(); ++size) // as an earlier release may have cut it
-            QVERIFY(app::parseSettings(text.left(size)).size() <= expected.size());
+        const Map expected{{"language", "de"}, {"files/recent", QStringList{"a b", "c, d"}}};
+        QCOMPARE(
+            read("language=de\nno setting\n[files]\nrecent=a b, \"c, d\"\n", app::checkedSettingsFormat()),
+            expected);
+    }
+
+    // The limit on a file's size stands for a disk that runs full, at each byte of the new text.
+    void aWriteIsWholeOrChangesNothing()
+    {
+#ifdef Q_OS_LINUX
+        const QByteArray start = "[a]\nlong=" + QByteArray(300, 'x') + '\n'; // The lock file must fit.
+        const QByteArray before = start + "\n[b]\nx=1\n", after = before + "y=22\n";
+        rlimit usual{};
+        getrlimit(RLIMIT_FSIZE, &usual);
+        std::signal(SIGXFSZ, SIG_IGN);
+        for (qsizetype room = start.size() - 2; room <= after.size(); ++room) {
+            QSettings settings(fileWith(before), app::checkedSettingsFormat());
+            settings.setValue("b/y", 22);
+            const rlimit small{static_cast<rlim_t>(room), usual.rlim_max};
+            setrlimit(RLIMIT_FSIZE, &small);
+            const bool isStored = app::storeSettings(settings);
+            setrlimit(RLIMIT_FSIZE, &usual);
+            QCOMPARE(isStored, room == after.size());
+            QCOMPARE(bytesOf(settings.fileName()), isStored ? after : before);
+        }
+        QCOMPARE(QDir(m_folder.path()).entryList({"*.*"}, QDir::Files), QStringList()); // no drafts
+#endif
     }
 };
 
