@@ -22,7 +22,7 @@ namespace {
 std::string keyIn(const std::string& path, const std::string& bytes)
 {
     const Result<std::string> text = bytes.starts_with("\x1f\x8b\x08") ? raft::files::readText(path, raft::files::limit::keyBytes)
-                                                                      : Result<std::string>(raft::files::cleanText(bytes));
+                                                                      : Result<std::string>(raft::files::decodeText(bytes));
     if (!text)
         return bytes;
     const QString key = QString::fromStdString(*text);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/files/decoder.h"
+#include "raftcore/files/cleaning.h"
+
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
+#include "raftcore/files/terminaltext.h"
 
 #include <algorithm>
 
@@ -29,27 +31,47 @@ std::size_t commentLength(std::string_view text)
 
 } // namespace
 
-std::string cleanText(std::string_view bytes)
+void unifyLineBreaks(std::string& text)
 {
-    std::string decoded, text, line;
-    Decoder decoder;
-    decoder.add(bytes, decoded);
-    decoder.finish(decoded);
-    text.reserve(decoded.size());
-    for (std::size_t start = 0; start < decoded.size();) {
-        const std::size_t end = std::min(decoded.find('\n', start), decoded.size());
-        cleanLine(line.assign(decoded, start, end - start));
+    std::size_t kept = std::min(text.find('\r'), text.size());
+    for (std::size_t next = kept; next < text.size(); ++next) {
+        const std::string_view rest = std::string_view(text).substr(next);
+        if (!rest.starts_with("\r\n") && !rest.starts_with("\r\r\n"))
+            text[kept++] = text[next] == '\r' ? '\n' : text[next];
+    }
+    text.resize(kept);
+}
+
+void cleanLine(std::string& line)
+{
+    constexpr std::string_view mark = "\xEF\xBB\xBF"; // on any line, because files get concatenated
+    removeEscapes(line);
+    std::size_t start = 0;
+    while (std::string_view(line).substr(start).starts_with(mark))
+        start += mark.size();
+    line.erase(0, start);
+    line.resize(line.find_last_not_of(" \t\x1a") + 1); // DOS tools end a file with Ctrl+Z
+}
+
+std::string cleanText(std::string_view utf8)
+{
+    std::string lines(utf8), text, line;
+    unifyLineBreaks(lines);
+    text.reserve(lines.size());
+    for (std::size_t start = 0; start < lines.size();) {
+        const std::size_t end = std::min(lines.find('\n', start), lines.size());
+        cleanLine(line.assign(lines, start, end - start));
         text += line;
-        if (end < decoded.size())
+        if (end < lines.size())
             text += '\n';
         start = end + 1;
     }
     return text;
 }
 
-Result<std::string> cleanJson(std::string_view bytes)
+Result<std::string> cleanJson(std::string_view utf8)
 {
-    std::string text = cleanText(bytes);
+    std::string text = cleanText(utf8);
     if (static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) > limit::jsonLines)
         return Error{ErrorText::tr("the file has more than %1 lines").arg(limit::jsonLines)};
     std::size_t depth = 0, values = 0;

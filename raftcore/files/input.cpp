@@ -52,6 +52,11 @@ Result<std::string> readText(const std::string& path, std::size_t maxBytes)
     return text;
 }
 
+std::string decodeText(std::string_view bytes)
+{
+    return cleanText(ToUtf8(bytes).convert(bytes));
+}
+
 Result<Ok> checkReadable(const std::string& path)
 {
     if (path != "-" && !platform::isReadable(path))

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-// Text reads the same however it was saved: gzipped or not; in UTF-8, UTF-16 or UTF-32; with a byte order
+// Text reads the same however it was saved: gzipped or not; in UTF-8, or in UTF-16 with a byte order
 // mark; with LF, CRLF or CR; with terminal colors or trailing blanks. Line numbers do not change.
 // The path "-" is standard input. Errors name the file.
 namespace raft::files {
@@ -23,10 +23,13 @@ Result<Ok> readLines(const std::string& path, std::size_t maxBytes, std::size_t 
 Result<Ok> checkReadable(const std::string& path);
 
 // What readText() returns, for uncompressed bytes in memory.
-std::string cleanText(std::string_view bytes);
+std::string decodeText(std::string_view bytes);
+
+// The same for text that is already in UTF-8. This and cleanJson() are part of the engine.
+std::string cleanText(std::string_view utf8);
 
 // cleanText(), with comments (//, /* */ and #) and trailing commas replaced by blanks. It also enforces
 // the limits on JSON, before a parser allocates anything.
-Result<std::string> cleanJson(std::string_view bytes);
+Result<std::string> cleanJson(std::string_view utf8);
 
 } // namespace raft::files

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/files/linereader.h"
 
+#include "raftcore/files/cleaning.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/platform/descriptors.h"
 
@@ -9,8 +10,20 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <utility>
 
 namespace raft::files {
+
+ToUtf8::ToUtf8(std::string_view firstBlock)
+    : m_encoding(QStringConverter::encodingForData(firstBlock).value_or(QStringConverter::Utf8))
+{ }
+
+std::string ToUtf8::convert(std::string_view block)
+{
+    if (!isNeeded())
+        return std::string(block);
+    return QByteArray(m_encoder.encode(QString(m_decoder.decode(block)))).toStdString();
+}
 
 Result<std::unique_ptr<LineReader>> LineReader::open(const std::string& path, std::size_t maxLineBytes)
 {
@@ -31,6 +44,10 @@ Result<std::unique_ptr<LineReader>> LineReader::open(const std::string& path, st
     reader->fill();
     if (!reader->m_failure.empty())
         return cannotRead(path, reader->m_failure);
+    // Text in UTF-16 without a mark would otherwise be reported as damaged, or be imported as nonsense.
+    if (std::ranges::count(reader->m_unread.substr(0, 2), '\0') == 1)
+        return cannotRead(
+            path, ErrorText::tr("it is neither UTF-8 nor UTF-16 with a byte order mark; save text as UTF-8"));
     return reader;
 }
 
@@ -48,8 +65,8 @@ double LineReader::progress() const
 
 std::uint64_t LineReader::knownBytes() const
 {
-    return std::max<std::uint64_t>(m_decodedBytes,
-                                   m_fileBytes / std::max<std::size_t>(m_decoder.unitBytes(), 1));
+    const std::uint64_t mostBytesPerLetter = m_toUtf8->isNeeded() ? sizeof(char32_t) : 1;
+    return std::max(m_decodedBytes, m_fileBytes / mostBytesPerLetter);
 }
 
 void LineReader::fill()
@@ -64,12 +81,15 @@ void LineReader::fill()
         m_failure = systemReason(errorNumber);
     else if (code != Z_OK && !m_torn)
         m_failure = ErrorText::tr("the gzip data is damaged");
-    m_block.clear();
-    if (count > 0)
-        m_decoder.add({bytes.data(), static_cast<std::size_t>(count)}, m_block);
     m_atEnd = count <= 0 || !m_failure.empty();
-    if (m_atEnd)
-        m_decoder.finish(m_block);
+    const std::string_view block(bytes.data(), static_cast<std::size_t>(std::max(count, 0)));
+    if (!m_toUtf8)
+        m_toUtf8.emplace(block);
+    m_block = m_toUtf8->convert(block);
+    m_block.insert(0, std::exchange(m_heldReturns, 0), '\r');
+    for (; !m_atEnd && m_heldReturns < 2 && m_block.ends_with('\r'); ++m_heldReturns)
+        m_block.pop_back();
+    unifyLineBreaks(m_block);
     m_unread = m_block;
     m_hasEscapes = m_unread.find('\x1b') != std::string_view::npos;
     m_decodedBytes += m_block.size();

@@ -2,17 +2,34 @@
 #pragma once
 
 #include "raftcore/consensus/result.h"
-#include "raftcore/files/decoder.h"
 #include "raftcore/files/limits.h"
+
+#include <QStringConverter>
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 struct gzFile_s;
 
 namespace raft::files {
+
+// Converts text from the encoding that its byte order mark names, one block at a time.
+// Other bytes pass unchanged, because a log or a damaged recording may have some that are not UTF-8.
+class ToUtf8 {
+public:
+    explicit ToUtf8(std::string_view firstBlock);
+
+    bool isNeeded() const { return m_encoding != QStringConverter::Utf8; }
+    std::string convert(std::string_view block);
+
+private:
+    QStringConverter::Encoding m_encoding;
+    QStringDecoder m_decoder{m_encoding};
+    QStringEncoder m_encoder{QStringConverter::Utf8};
+};
 
 // Reads a file as clean UTF-8 lines, however it was saved (see input.h). "-" is standard input.
 class LineReader {
@@ -47,9 +64,10 @@ private:
     std::size_t m_maxLineBytes = 0;
     std::uint64_t m_fileBytes = 0; // 0 for a pipe
     std::uint64_t m_decodedBytes = 0;
-    Decoder m_decoder;
-    std::string m_block;       // decoded
-    std::string_view m_unread; // part of m_block
+    std::optional<ToUtf8> m_toUtf8;
+    std::size_t m_heldReturns = 0; // They ended the last block, and a line feed may follow.
+    std::string m_block;           // decoded
+    std::string_view m_unread;     // part of m_block
     std::string m_line;
     std::uint64_t m_number = 0;
     bool m_hasEscapes = false; // in m_block

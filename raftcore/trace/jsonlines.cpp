@@ -31,7 +31,7 @@ Result<JsonLines> JsonLines::parse(std::string_view text, std::size_t maxBytes)
     JsonLines lines;
     for (std::size_t place = 0; place < text.size(); ++place) {
         if (text[place] == '\0')
-            return Error{files::ErrorText::tr("this is not JSON: it contains a zero byte")};
+            return Error{files::ErrorText::tr("this is not JSON: it contains a zero byte; save text as UTF-8")};
         if (text[place] == '\n')
             lines.m_breaks.push_back(place);
     }

@@ -235,7 +235,7 @@ async function lessonPlayerFor(link, attempt) {
 
 /**
  * @param {URLSearchParams} link
- * @param {string} [attempt] at an exercise, instead of the one that is kept; empty to start anew
+ * @param {string} [attempt] at an exercise, instead of the one that is kept; empty to start again
  */
 async function visit(link, attempt) {
   latestLink = link;
@@ -322,13 +322,15 @@ function openText(file, address) {
 }
 
 /** @param {File | undefined} file */
-async function openFile(file) {
+function openFile(file) {
   if (!file || page.recording) return;
   if (file.size > 4 << 20) return notify(labels.tooLarge);
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-  const problem = openText(new TextDecoder(encoding).decode(bytes));
-  if (problem) notify(problem, 15000);
+  const reader = new FileReader(); // Unlike file.text(), it follows the byte order mark of UTF-16.
+  reader.onload = () => {
+    const text = String(reader.result), problem = openText(text);
+    if (problem) notify(text.includes("\uFFFD") ? labels.notUtf8 : problem, 15000);
+  };
+  reader.readAsText(file);
 }
 
 function followAddress() {
@@ -383,7 +385,10 @@ function connectControls() {
   connectDiagram(() => player);
   connectTabs(Object.values(STAGE_KEYS), "-view", name => player && player.stage.choose(name));
   const files = /** @type {HTMLInputElement} */ (byId("file"));
-  files.onchange = () => openFile(files.files ? files.files[0] : undefined).then(() => files.value = "");
+  files.onchange = () => {
+    openFile(files.files ? files.files[0] : undefined);
+    files.value = "";
+  };
   addEventListener("dragover", event => page.course && event.preventDefault());
   addEventListener("drop", event => {
     if (!page.course || !event.dataTransfer) return;

@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// libzip refuses a whole file if one name is marked as UTF-8 but is not, or has a control character. We decode the
-// names ourselves, so this clears the mark in the central directory. The offsets are those of APPNOTE.TXT §4.3.
+// libzip refuses a whole file if one name is marked as UTF-8 but is not, or has a control character. One upload must
+// not fail the class, so this clears the mark in the central directory. The offsets are those of APPNOTE.TXT §4.3.
 void clearUtf8Marks(std::span<char> bytes)
 {
     const std::string_view all(bytes.data(), bytes.size());

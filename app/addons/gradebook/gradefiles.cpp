@@ -2,7 +2,6 @@
 // Finds the submissions in folders and zip files, and who sent them.
 #include "app/addons/gradebook/archive.h"
 #include "app/addons/gradebook/gradebook.h"
-#include "app/addons/gradebook/names.h"
 #include "app/addons/gradebook/pastedtext.h"
 #include "raftcore/files/gzip.h"
 #include "raftcore/files/input.h"
@@ -49,15 +48,14 @@ struct Place {
 
     // The outermost sender counts, because students choose the names inside their uploads. But the lecturer chose
     // the names in the argument.
-    void enter(const QStringList& readings, bool isFolder, const std::string& parent)
+    void enter(const QString& name, bool isFolder, const std::string& parent)
     {
         static const QStringList litter{u"thumbs.db"_s, u"ehthumbs.db"_s, u"desktop.ini"_s, u"__macosx"_s,
                                         u"$recycle.bin"_s};
-        const QString& name = readings.first();
         const bool isHidden = name.startsWith(u'.') && name != u"." && name != u"..";
         auto named = isLitter || name.startsWith(u"._")
             ? std::nullopt
-            : senderNamedBy(readings, QString::fromStdString(parent), isFolder);
+            : senderNamedBy(name, QString::fromStdString(parent), isFolder);
         // Universities write "." for a missing first name.
         isLitter = isLitter || (isHidden && !named && !name.startsWith(u". "))
             || litter.contains(name, Qt::CaseInsensitive);
@@ -74,7 +72,7 @@ struct Place {
         Place place{argument.toStdString()};
         const QStringList names = QDir::cleanPath(argument).split(u'/');
         for (qsizetype i = 0; i < names.size() && !place.sender; ++i)
-            place.sender = senderNamedBy({names[i]}, names.first(i).join(u'/'),
+            place.sender = senderNamedBy(names[i], names.first(i).join(u'/'),
                                          i + 1 < names.size() || QFileInfo(argument).isDir());
         if (place.sender && !place.sender->isCertain() && isArchive(place.path))
             place.sender.reset();
@@ -86,23 +84,18 @@ struct Place {
     {
         Place place = *this;
         place.path = platform::toName(file);
-        place.enter(readingsOf(platform::toName(file.filename())), isFolder, path);
+        place.enter(QString::fromStdString(platform::toName(file.filename())), isFolder, path);
         return place;
     }
 
     Place member(const std::string& storedName) const
     {
-        QStringList readings = readingsOf(storedName);
-        readings.replaceInStrings(u"\\", u"/");
-        const qsizetype depth = readings.first().count(u'/');
+        const QStringList names = QString::fromStdString(storedName).replace(u'\\', u'/').split(u'/');
         Place place = *this;
-        for (qsizetype i = 0; i <= depth; ++i) {
-            QStringList names;
-            for (const QString& reading : readings)
-                names << reading.section(u'/', i, i);
+        for (qsizetype i = 0; i < names.size(); ++i) {
             const std::string parent = place.path;
-            place.path.append("/").append(names.first().toStdString());
-            place.enter(names, i < depth, parent);
+            place.path.append("/").append(names[i].toStdString());
+            place.enter(names[i], i + 1 < names.size(), parent);
         }
         return place;
     }
@@ -271,7 +264,7 @@ private:
         m_left.bytes -= growth;
         if (!bytes)
             return reportDamage(place, bytes.error(), false);
-        const std::string text = files::cleanText(*bytes);
+        const std::string text = files::decodeText(*bytes);
         if (!addMetadata(place, text) && !addPasted(place, text))
             addRow(place).contents = course::submissionFromJson(text);
     }

@@ -3,13 +3,8 @@
 
 #include <QStringList>
 
-#include <string_view>
-
 // The names of people and exercises, as platforms, zip files and lecturers write them.
 namespace raft::gradebook {
-
-// The ways to read a file name, the likeliest first. One that is not UTF-8 is in some code page of Windows.
-QStringList readingsOf(std::string_view bytes);
 
 enum class Spelling : std::uint8_t { Exact, Loose }; // Loose: "Muller" and "Mueller" may be "Müller".
 

@@ -78,25 +78,20 @@ public:
     // Since version 4.1, Moodle makes one folder for a group.
     Students inGroup(const Sender& sender) const
     {
-        return sender.platform == Platform::Moodle ? find(Key::Group, {nameKey(sender.names.value(0))})
-                                                   : Students();
+        return sender.platform == Platform::Moodle ? find(Key::Group, {nameKey(sender.name)}) : Students();
     }
 
     // Canvas puts the family name first. The others put it last, unless a site has chosen otherwise.
     Students inUsualOrder(const Sender& sender) const
     {
-        QStringList keys;
-        for (const QString& name : sender.names)
-            keys << nameKey(name);
-        return find(sender.platform == Platform::Canvas ? Key::LastFirst : Key::FirstLast, keys);
+        return find(sender.platform == Platform::Canvas ? Key::LastFirst : Key::FirstLast,
+                    {nameKey(sender.name)});
     }
 
     Students inAnyOrder(const Sender& sender, Spelling spelling) const
     {
-        QStringList keys;
-        for (const QString& name : sender.names)
-            keys << nameKeys(name, spelling);
-        return find(spelling == Spelling::Exact ? Key::AnyOrder : Key::LooseName, keys);
+        return find(spelling == Spelling::Exact ? Key::AnyOrder : Key::LooseName,
+                    nameKeys(sender.name, spelling));
     }
 
 private:
@@ -229,7 +224,7 @@ private:
             if (sender.platform == Platform::Moodle || !file.isSubmission
                 || !m_directory.withIdOf(sender).empty())
                 return;
-            Student student{{}, sender.names.value(0), {}, {}, true};
+            Student student{{}, sender.name, {}, {}, true};
             for (const QString& id : sender.ids.isEmpty() ? QStringList{typedIn(file)} : sender.ids)
                 student.addBareId(id);
             student.id = student.aliases.first().isEmpty() ? sender.number : student.aliases.first();
@@ -246,7 +241,7 @@ private:
     {
         std::set<QString> withoutGroups;
         forEachSender([&](const GradedFile&, const Sender& sender) {
-            if (sender.platform != Platform::Moodle || !sender.names.value(0, u"-"_s).contains(u'-')
+            if (sender.platform != Platform::Moodle || (!sender.name.isEmpty() && !sender.name.contains(u'-'))
                 || !m_directory.inAnyOrder(sender, Spelling::Loose).empty())
                 withoutGroups.insert(sender.download);
         });
@@ -255,8 +250,7 @@ private:
             for (int parts = 0; !withoutGroups.contains(sender.download) && member.label().contains(u'-');
                  ++parts) {
                 member.group = sender.label().section(u'-', 0, parts);
-                for (QString& name : member.names)
-                    name = name.section(u'-', 1);
+                member.name = member.name.section(u'-', 1);
                 if (!m_directory.inAnyOrder(member, Spelling::Loose).empty()) {
                     sender = member;
                     return;
@@ -332,6 +326,10 @@ private:
         if (const Students members = m_directory.inGroup(sender); !members.empty())
             return file.owners.assign(members.begin(), members.end());
         const Match& match = m_matches.at(sender.key());
+        if (match.students.empty() && sender.hasUnreadableName && file.isSubmission && m_book.hasRoster)
+            file.warnings << GradeTr::tr(
+                "The sender's name is not in UTF-8, so only the ID in the file says whose it is. "
+                "Grade the platform's download as it came, without unpacking it.");
         if (match.students.empty())
             return giveByTypedId(file, &sender);
         if (match.students.size() == 1
@@ -362,8 +360,7 @@ private:
         const QStringList ids = idsOf(file, sender);
         Students typed = holdersOf(ids);
         if (typed.empty() && !m_book.hasRoster && !ids.isEmpty()) {
-            Student student{
-                ids.first(), sender != nullptr ? sender->names.value(0) : QString(), {}, {}, true};
+            Student student{ids.first(), sender != nullptr ? sender->name : QString(), {}, {}, true};
             student.addBareId(student.id.simplified());
             if (const QString email = ids.filter(u"@"_s).value(0, student.id); email != student.id)
                 student.addBareId(email.simplified());
@@ -373,7 +370,7 @@ private:
             return file.owners.push_back(*typed.begin());
         if (typed.size() == 1 && sender != nullptr && mayBe(*sender, *typed.begin(), file)) {
             const Student& student = m_book.students[*typed.begin()];
-            if (m_book.hasRoster && !student.name.isEmpty() && !sender->names.isEmpty())
+            if (m_book.hasRoster && !student.name.isEmpty() && !sender->name.isEmpty())
                 file.warnings << GradeTr::tr(
                                      "The roster has no %1. By the ID in the file, it counts for %2; check "
                                      "that this is the sender.")
@@ -410,9 +407,8 @@ private:
         if (hasOtherCanvasId(place, sender) || sendersOf(place, file, sender) > 0)
             return false;
         // If no sender is found, the platform and the roster may use different scripts.
-        return !m_areSendersListed || student.name.isEmpty() || sender.names.isEmpty()
-            || std::ranges::any_of(
-                sender.names, [&student](const QString& name) { return containsPartOf(name, student.name); });
+        return !m_areSendersListed || student.name.isEmpty() || sender.name.isEmpty()
+            || containsPartOf(sender.name, student.name);
     }
 
     void claim(GradedFile& file, const Sender& sender, std::size_t student)

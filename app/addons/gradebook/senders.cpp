@@ -18,19 +18,18 @@ void addGradescopeUser(std::vector<Sender>& senders, const QVariantMap& user, co
     Sender sender{Platform::Gradescope,
                   download,
                   field(u"id"_s),
-                  {field(u"name"_s)},
+                  field(u"name"_s),
                   {field(u"sid"_s), field(u"email"_s)}};
-    sender.names.removeAll(QString());
     sender.ids.removeAll(QString());
     if (sender.number.isEmpty())
-        sender.number = (sender.ids + sender.names).value(0);
+        sender.number = sender.ids.value(0, sender.name);
     if (!sender.number.isEmpty())
         senders.push_back(std::move(sender));
 }
 
 } // namespace
 
-std::optional<Sender> senderNamedBy(const QStringList& readings, const QString& parent, bool isFolder)
+std::optional<Sender> senderNamedBy(const QString& name, const QString& parent, bool isFolder)
 {
     // The folder "Ada Lovelace_701_assignsubmission_file", or without folders the same before "_homework.json".
     static const QRegularExpression moodle(uR"(\A(.*?)_(\d+)_assignsubmission_)"_s,
@@ -38,19 +37,17 @@ std::optional<Sender> senderNamedBy(const QStringList& readings, const QString& 
     // "lovelaceada_4101_90001_homework.json", "lovelaceada_LATE_4101_text.html". The ID after "anon" is no user's.
     static const QRegularExpression canvas(
         uR"(\A(?!(?:LATE_)?anon_)([^ .]+?)_(?:LATE_|late_)?(\d+)_(?:(\d+)_|text\.html|link\.html))"_s);
-    std::optional<Sender> sender;
-    for (const QString& name : readings) {
-        QRegularExpressionMatch match = moodle.match(name);
-        const Platform platform = match.hasMatch() ? Platform::Moodle : Platform::Canvas;
-        if (platform == Platform::Canvas && !isFolder)
-            match = canvas.match(name);
-        if (!match.hasMatch())
-            continue;
-        if (!sender)
-            sender = Sender{platform, parent, match.captured(2), {}, {}, match.captured(3)};
-        if (!participantNumber(match.captured(1).section(u'-', -1)))
-            sender->names << match.captured(1);
-    }
+    QRegularExpressionMatch match = moodle.match(name);
+    const Platform platform = match.hasMatch() ? Platform::Moodle : Platform::Canvas;
+    if (platform == Platform::Canvas && !isFolder)
+        match = canvas.match(name);
+    if (!match.hasMatch())
+        return std::nullopt;
+    Sender sender{platform, parent, match.captured(2), {}, {}, match.captured(3)};
+    // What is left of "Renée" without its accented letter would match "René".
+    sender.hasUnreadableName = match.captured(1).contains(QChar::ReplacementCharacter);
+    if (!sender.hasUnreadableName && !participantNumber(match.captured(1).section(u'-', -1)))
+        sender.name = match.captured(1);
     return sender;
 }
 

@@ -12,21 +12,22 @@ namespace raft::gradebook {
 // Who sent a file, as a learning platform says. Unlike the ID in the file, students cannot choose it.
 struct Sender {
     Platform platform = Platform::Moodle;
-    QString download;    // the zip file or folder that holds the files of all senders
-    QString number;      // Canvas's and Gradescope's is the user's; Moodle's differs in each assignment
-    QStringList names{}; // the readings of one name; none if grading is anonymous
-    QStringList ids{};   // Gradescope's student ID and email address
-    QString upload{};    // Canvas's number for the uploaded file
-    QString group{};     // Moodle's, if it made a folder for each member
+    QString download;  // the zip file or folder that holds the files of all senders
+    QString number;    // Canvas's and Gradescope's is the user's; Moodle's differs in each assignment
+    QString name{};    // empty if grading is anonymous, or if the name is unreadable
+    QStringList ids{}; // Gradescope's student ID and email address
+    QString upload{};  // Canvas's number for the uploaded file
+    QString group{};   // Moodle's, if it made a folder for each member
+    bool hasUnreadableName = false; // It was not in UTF-8.
 
     // People's own names for files, such as "hw_1_2026_ada.json", can look like Canvas's, but its numbers are long.
     [[nodiscard]] bool isCertain() const { return platform != Platform::Canvas || upload.size() > 4; }
     [[nodiscard]] QString key() const { return download + u'/' + number; }
-    [[nodiscard]] QString label() const { return names.value(0, number); }
+    [[nodiscard]] QString label() const { return name.isEmpty() ? number : name; }
 };
 
-// The sender whom the name of a file or folder in `parent` stands for. It takes the name's readings.
-std::optional<Sender> senderNamedBy(const QStringList& readings, const QString& parent, bool isFolder);
+// The sender whom the name of a file or folder in `parent` stands for.
+std::optional<Sender> senderNamedBy(const QString& name, const QString& parent, bool isFolder);
 
 inline constexpr QStringView gradescopeMetadata = u"submission_metadata.json";
 inline constexpr QStringView gradescopeExport = u"submission_metadata.yml";

@@ -59,7 +59,7 @@ std::map<QString, TypedIds> groupByStudent(const TypedIds& all)
     std::map<QString, TypedIds> byName;
     for (const TypedId& each : all) {
         const bool isFromMoodle = each.sender->platform == Platform::Moodle;
-        byName[isFromMoodle ? nameKey(each.sender->names.value(0)) : QString()].push_back(each);
+        byName[isFromMoodle ? nameKey(each.sender->name) : QString()].push_back(each);
     }
     std::map<QString, TypedIds> students;
     for (const auto& [name, typed] : byName) {

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/csv.h"
 #include "raftcore/files/input.h"
+#include "raftcore/text/utf8.h"
 
 #include <QCoreApplication>
 
@@ -153,6 +154,8 @@ Result<Measured> fromCsv(std::string_view text)
 {
     const std::string clean = files::cleanText(text);
     auto table = files::CsvReader::afterHeader(clean, [](const files::CsvRow& row) { return layoutOf(row.cells) ? 1U : 0U; });
+    if (!table && !isUtf8(clean))
+        return error(FileText::tr("the table is not in UTF-8; save it as “CSV UTF-8”"));
     if (!table)
         return error(FileText::tr("line 1: expected the column names of an experiment, such as “%1”").arg(shown(titleOf(experiments().front()))));
     const Layout layout = *layoutOf(table->header().cells, table->separator());

@@ -235,6 +235,7 @@ Value labels()
         {"dropHelp",
          PageTr::tr(
              "You can also drop saved progress, an exercise, a submission or a scenario on this page.")},
+        {"notUtf8", PageTr::tr("The file is not text in UTF-8. Save it as UTF-8, and open it again.")},
         {"tooLarge", PageTr::tr("The file is too large.")},
         {"noEngine",
          PageTr::tr("This page only plays. To give commands and solve exercises, export it from a Raftarium "

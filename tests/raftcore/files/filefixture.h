@@ -60,7 +60,6 @@ inline QMap<QString, QByteArray> savedForms(const QByteArray& text)
     return {{"byte order mark", "\xEF\xBB\xBF" + text},
             {"UTF-16 LE", encoded(breaks("\r\n"), QStringEncoder::Utf16LE)},
             {"UTF-16 BE", encoded(text, QStringEncoder::Utf16BE)},
-            {"UTF-16 without a mark", encoded(text, QStringEncoder::Utf16LE).mid(2)},
             {"CRLF", breaks("\r\n")},
             {"CR", breaks("\r")},
             {"CR CR LF", breaks("\r\r\n")},

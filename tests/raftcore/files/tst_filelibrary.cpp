@@ -48,7 +48,20 @@ private Q_SLOTS:
                 QVERIFY2(read && *read == text.toStdString(), qPrintable(form.key() + problem(read)));
             }
         }
-        QCOMPARE(cleanText({"\xFF\xFE\0\0\0\xF6\1\0", 8}), "😀"); // UTF-32
+        QCOMPARE(decodeText({"\xFF\xFE\0\0\0\xF6\1\0", 8}), "😀"); // UTF-32
+        QCOMPARE(decodeText("a\r\r\r\nb\r\r\xE9\r"), "a\n\nb\n\n\xE9\n");
+    }
+
+    void utf16WithoutAMarkIsRefusedWithTheCure()
+    {
+        const Scratch scratch;
+        for (const char* form : {"UTF-16 LE", "UTF-16 BE"}) {
+            const QByteArray bytes = savedForms("{}\n").value(form).mid(2);
+            for (const QByteArray& saved : {bytes, gzipped(bytes)}) {
+                put("in", saved);
+                QVERIFY(problem(readText("in", limit::MiB)).endsWith("byte order mark; save text as UTF-8"));
+            }
+        }
     }
 
     void aFailedReadIsNotTheEndOfTheFile()

@@ -309,12 +309,14 @@ class Downloads(Case):
             self.assertEqual(self.totals(download, self.ROSTER), {"008": 1}, name)
             self.assertRegex(self.said, "_1_assignsubmission_file.*Not graded")
 
-    def test_names_come_in_code_pages(self) -> None:
-        for name, code_page, student in (("Zoë Müller", "cp850", "007"), ("Zoë Müller", "cp1252", "007"),
-                                         ("陈伟", "gbk", "009"), ("Seán Ng", "cp1252", "010")):
+    def test_a_name_in_a_code_page_is_not_guessed(self) -> None:
+        roster = self.ROSTER + "\n011,Rene Ng"
+        for name, code_page in (("Zoë Müller", "cp850"), ("陈伟", "gbk"), ("Renée Ng", "cp1252")):
             raw = name.encode(code_page)
-            download = zipped({moodle("X" * len(raw), 1): work("?")}).replace(b"X" * len(raw), raw)
-            self.assertEqual(self.totals(download, self.ROSTER), {student: 1}, code_page)
+            for typed, totals in (("007", {"007": 1}), ("?", {})):
+                download = zipped({moodle("X" * len(raw), 1): work(typed)}).replace(b"X" * len(raw), raw)
+                self.assertEqual(self.totals(download, roster), totals, code_page)
+                self.assertIn("name is not in UTF-8", self.said)
 
     def test_an_unknown_compression_method_is_no_damage(self) -> None:
         data = bytearray(zipped({"a.json": work("007"), "b.json": work("008")}))
