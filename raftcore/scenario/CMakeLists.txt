@@ -2,10 +2,10 @@
 raftarium_library(raftcore_scenario COLD
   ENGINE
     awaited.cpp clustersetup.cpp condition.cpp conditionreader.cpp director.cpp eventpattern.cpp keptrun.cpp moves.cpp
-    nodes.cpp planwriter.cpp positionlesson.cpp practice.cpp report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
+    nodes.cpp planwriter.cpp positionlesson.cpp practice.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
     variantopening.cpp
   SOURCES
-    library.cpp player.cpp retrace.cpp scenariofiles.cpp
+    library.cpp player.cpp report.cpp retrace.cpp scenariofiles.cpp
   LINK raftcore_cluster raftcore_check raftcore_index raftcore_position raftcore_trace Qt6::Core)
 add_subdirectory(harm)
 if(NOT Qt6_FOUND)

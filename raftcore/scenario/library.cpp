@@ -4,11 +4,10 @@
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
+#include "raftcore/trace/json.h"
 
 #include <QDir>
 #include <QFile>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -57,13 +56,12 @@ std::string numberOf(const std::string& name)
 {
     static const std::map<std::string, std::string> numbers = [] {
         shipped(); // registers the resources
-        const Result<std::string> course = readText(QStringLiteral(":/course/course.json"));
-        const QJsonArray chapters = QJsonDocument::fromJson(course ? QByteArray::fromStdString(*course) : QByteArray())[u"chapters"].toArray();
+        const auto course = trace::JsonLines::parse(*readText(QStringLiteral(":/course/course.json")));
         std::map<std::string, std::string> found;
-        for (qsizetype chapter = 0; chapter < chapters.size(); ++chapter) {
-            const QJsonArray lessons = chapters[chapter][u"lessons"].toArray();
-            for (qsizetype lesson = 0; lesson < lessons.size(); ++lesson)
-                found[lessons[lesson].toString().toStdString()] = std::to_string(chapter + 1) + '.' + std::to_string(lesson + 1);
+        for (int chapter = 1; const trace::Json& each : course->root()["chapters"].GetArray()) {
+            for (int place = 1; const trace::Json& lesson : each["lessons"].GetArray())
+                found[lesson.GetString()] = std::to_string(chapter) + '.' + std::to_string(place++);
+            ++chapter;
         }
         return found;
     }();

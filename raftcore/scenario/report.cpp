@@ -4,13 +4,16 @@
 #include "raftcore/files/terminaltext.h"
 #include "raftcore/trace/jsontext.h"
 
+#include <QXmlStreamWriter>
+
 #include <rapidjson/prettywriter.h>
 #include <rapidjson/stringbuffer.h>
 
 #include <algorithm>
-#include <cstdio>
 
 namespace raft::scenario {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -90,27 +93,9 @@ void write(Writer& writer, const Report& report)
     writer.EndObject();
 }
 
-std::string escaped(std::string_view text)
+QString printableText(std::string_view text)
 {
-    std::string out;
-    for (const char c : files::printable(text)) {
-        switch (c) {
-        case '&': out += "&amp;"; break;
-        case '<': out += "&lt;"; break;
-        case '>': out += "&gt;"; break;
-        case '"': out += "&quot;"; break;
-        default: out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-        }
-    }
-    return out;
-}
-
-// Seconds as JUnit has them.
-std::string seconds(raft::Time time)
-{
-    char text[32];
-    std::snprintf(text, sizeof text, "%.6f", static_cast<double>(time.count()) / 1e6);
-    return text;
+    return QString::fromStdString(files::printable(text)).simplified();
 }
 
 } // namespace
@@ -130,23 +115,29 @@ std::string toJson(const std::vector<Report>& reports)
 std::string toJUnit(const std::vector<Report>& reports)
 {
     const auto failed = std::count_if(reports.begin(), reports.end(), [](const Report& report) { return !report.passed(); });
-    std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"raftarium scenarios\" tests=\""
-        + std::to_string(reports.size()) + "\" failures=\"" + std::to_string(failed) + "\">\n";
+    QByteArray bytes;
+    QXmlStreamWriter xml(&bytes);
+    xml.setAutoFormatting(true);
+    xml.setAutoFormattingIndent(1);
+    xml.writeStartDocument();
+    xml.writeStartElement(u"testsuite"_s);
+    xml.writeAttribute(u"name"_s, u"raftarium scenarios"_s);
+    xml.writeAttribute(u"tests"_s, QString::number(reports.size()));
+    xml.writeAttribute(u"failures"_s, QString::number(failed));
     for (const Report& report : reports) {
-        xml += " <testcase classname=\"" + escaped(report.title) + "\" name=\"" + escaped(report.variant) + "\" time=\""
-            + seconds(report.end) + "\"";
-        if (report.passed()) {
-            xml += "/>\n";
-            continue;
-        }
-        xml += ">\n";
+        xml.writeStartElement(u"testcase"_s);
+        xml.writeAttribute(u"classname"_s, printableText(report.title));
+        xml.writeAttribute(u"name"_s, printableText(report.variant));
+        xml.writeAttribute(u"time"_s, QString::number(std::chrono::duration<double>(report.end).count(), 'f', 6));
         for (const Failure& failure : report.failures) {
             const std::string place = failure.line == 0 ? std::string() : "line " + std::to_string(failure.line) + ": ";
-            xml += "  <failure message=\"" + escaped(place + failure.message) + "\"/>\n";
+            xml.writeEmptyElement(u"failure"_s);
+            xml.writeAttribute(u"message"_s, printableText(place + failure.message));
         }
-        xml += " </testcase>\n";
+        xml.writeEndElement();
     }
-    return xml + "</testsuite>\n";
+    xml.writeEndDocument();
+    return bytes.toStdString();
 }
 
 } // namespace raft::scenario

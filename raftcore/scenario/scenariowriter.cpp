@@ -4,9 +4,7 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/scenario/texts.h"
-
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
+#include "raftcore/trace/json.h"
 
 namespace raft::scenario {
 
@@ -14,10 +12,7 @@ namespace {
 
 std::string quotedJson(std::string_view text)
 {
-    rapidjson::StringBuffer buffer;
-    rapidjson::Writer writer(buffer);
-    writer.String(text.data(), static_cast<rapidjson::SizeType>(text.size()));
-    return {buffer.GetString(), buffer.GetSize()};
+    return trace::serialized(trace::Json(rapidjson::StringRef(text.empty() ? "" : text.data(), text.size())));
 }
 
 std::string quotedList(const std::vector<std::string>& texts)

@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/files/errortext.h"
-#include "raftcore/files/output.h"
+#include "raftcore/files/gzip.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
-
-#include <zlib.h>
-
-#include <array>
-#include <cerrno>
 
 namespace raft::trace {
 
@@ -15,36 +10,20 @@ class FileWriter::Impl {
 public:
     ~Impl()
     {
-        if (!isGzip)
-            return;
-        if (file)
+        if (gzip && file)
             (void)put({}, Z_FINISH);
-        deflateEnd(&gzip);
     }
 
     Result<Ok> put(std::string_view bytes, int flush = Z_NO_FLUSH)
     {
         if (!file)
             return files::cannotWrite(path, files::ErrorText::tr("the recording has ended"));
-        if (!isGzip)
-            return file->write(bytes);
-        gzip.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
-        gzip.avail_in = static_cast<uInt>(bytes.size());
-        std::array<char, 16'384> block;
-        do {
-            gzip.next_out = reinterpret_cast<Bytef*>(block.data());
-            gzip.avail_out = sizeof block;
-            deflate(&gzip, flush); // cannot fail on an initialized stream
-            if (auto written = file->write({block.data(), block.size() - gzip.avail_out}); !written)
-                return written;
-        } while (gzip.avail_out == 0);
-        return Ok{};
+        return gzip ? gzip->write(bytes, flush) : file->write(bytes);
     }
 
     std::string path;
     std::unique_ptr<files::OutputFile> file;
-    z_stream gzip{};
-    bool isGzip = false;
+    std::optional<files::GzipWriter> gzip;
     Blake2b64 hash;
     std::uint64_t n = 0;
     bool isEnded = false;
@@ -72,12 +51,8 @@ Result<std::unique_ptr<FileWriter>> FileWriter::createAtomic(const std::string& 
     Impl& impl = *writer->m_impl;
     impl.path = path;
     impl.file = std::move(*file);
-    if (path.ends_with(".gz")) {
-        constexpr int withGzipFrame = MAX_WBITS + 16, memoryLevel = 8;
-        impl.isGzip = deflateInit2(&impl.gzip, Z_DEFAULT_COMPRESSION, Z_DEFLATED, withGzipFrame, memoryLevel, Z_DEFAULT_STRATEGY) == Z_OK;
-        if (!impl.isGzip)
-            return files::cannotWrite(path, files::systemReason(ENOMEM));
-    }
+    if (path.ends_with(".gz"))
+        impl.gzip.emplace(*impl.file, Z_DEFAULT_COMPRESSION);
     if (const auto written = impl.put(toJsonLine(header) + '\n'); !written)
         return written.error();
     return writer;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <ostream>
+#include <ranges>
 
 namespace raft::trace {
 
@@ -24,13 +25,8 @@ std::vector<std::string_view> partsOf(std::string_view result, std::size_t count
     if (count == 1)
         return {result};
     std::vector<std::string_view> parts;
-    for (;;) {
-        const std::size_t end = result.find('\n');
-        parts.push_back(result.substr(0, end));
-        if (end == std::string_view::npos)
-            break;
-        result = result.substr(end + 1);
-    }
+    for (const auto part : std::views::split(result, '\n'))
+        parts.emplace_back(part.begin(), part.end());
     return parts.size() == count ? parts : std::vector<std::string_view>();
 }
 

@@ -18,15 +18,12 @@ std::string_view takeWord(std::string_view& text)
     return word;
 }
 
-bool startsWith(std::string_view text, std::string_view with) { return text.substr(0, with.size()) == with; }
-
 // "error: KEY is VALUE, not OLD"
 std::optional<std::string_view> differing(std::string_view key, std::string_view expected, std::string_view output)
 {
     const std::string before = "error: " + std::string(key) + " is ";
     const std::string behind = ", not " + std::string(expected);
-    if (output.size() < before.size() + behind.size() || !startsWith(output, before)
-        || output.substr(output.size() - behind.size()) != behind)
+    if (output.size() < before.size() + behind.size() || !output.starts_with(before) || !output.ends_with(behind))
         return std::nullopt;
     return output.substr(before.size(), output.size() - before.size() - behind.size());
 }

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/names.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/text/ascii.h"
 #include "raftcore/text/utf8.h"
 
 #include <algorithm>
@@ -32,15 +33,10 @@ bool isDigit(char c)
     return c >= '0' && c <= '9';
 }
 
-char lowered(char c)
-{
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 // Only ASCII counts, because Chinese puts no space around an id.
 bool isOfWord(char c)
 {
-    return isDigit(c) || (lowered(c) >= 'a' && lowered(c) <= 'z');
+    return isDigit(c) || (raft::toAsciiLower(c) >= 'a' && raft::toAsciiLower(c) <= 'z');
 }
 
 bool isBeyondAscii(char c)
@@ -63,8 +59,8 @@ bool mentionsId(std::string_view name, const NodeNames& names)
 {
     bool mentions = false;
     forEachPiece(name, [&](std::string_view word) {
-        const bool isNumbered =
-            word.size() > 1 && lowered(word.front()) == 's' && std::ranges::all_of(word.substr(1), isDigit);
+        const bool isNumbered = word.size() > 1 && raft::toAsciiLower(word.front()) == 's'
+            && std::ranges::all_of(word.substr(1), isDigit);
         mentions = mentions || isNumbered || names.contains(raft::NodeId(word));
     });
     return mentions;
@@ -101,7 +97,7 @@ Text problemWithNames(const NodeNames& names)
         if (Text problem = problemWith(name, names); !problem.isEmpty())
             return problem;
         std::string folded = name;
-        std::ranges::transform(folded, folded.begin(), lowered);
+        folded = raft::toAsciiLower(folded);
         if (!taken.insert(std::move(folded)).second)
             return NamesTr::tr("Two nodes have the name “%1”.").arg(plain(name));
     }

@@ -3,20 +3,16 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/errortext.h"
+#include "raftcore/files/gzip.h"
 #include "raftcore/files/limits.h"
-#include "raftcore/files/output.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
+#include "raftcore/trace/jsontext.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-
-#include <zlib.h>
-
-#include <array>
-#include <cerrno>
 
 namespace raft::scenario {
 
@@ -26,50 +22,6 @@ using trace::Event;
 using trace::TraceStore;
 
 constexpr std::uint64_t eventsPerBatch = 4'096;
-
-class GzipLines {
-public:
-    explicit GzipLines(files::OutputFile& file) : m_file(file)
-    {
-        constexpr int withGzipFrame = MAX_WBITS + 16, memoryLevel = 8;
-        m_isReady =
-            deflateInit2(&m_gzip, Z_BEST_SPEED, Z_DEFLATED, withGzipFrame, memoryLevel, Z_DEFAULT_STRATEGY)
-            == Z_OK;
-    }
-    ~GzipLines() { deflateEnd(&m_gzip); }
-    Q_DISABLE_COPY_MOVE(GzipLines)
-
-    bool isReady() const { return m_isReady; }
-    void add(std::string line)
-    {
-        line += '\n';
-        compress(line, Z_NO_FLUSH);
-    }
-    void finish()
-    {
-        std::string nothing;
-        compress(nothing, Z_FINISH);
-    }
-
-private:
-    // The file remembers a failure, and reports it when it is flushed or committed.
-    void compress(std::string& bytes, int flush)
-    {
-        m_gzip.next_in = reinterpret_cast<Bytef*>(bytes.data());
-        m_gzip.avail_in = static_cast<uInt>(bytes.size());
-        do {
-            m_gzip.next_out = reinterpret_cast<Bytef*>(m_block.data());
-            m_gzip.avail_out = static_cast<uInt>(m_block.size());
-            deflate(&m_gzip, flush);
-            (void)m_file.write({m_block.data(), m_block.size() - m_gzip.avail_out});
-        } while (m_gzip.avail_out == 0);
-    }
-
-    files::OutputFile& m_file;
-    z_stream m_gzip{};
-    std::array<char, 16'384> m_block{};
-    bool m_isReady = false;
-};
 
 template <class Number>
 QJsonValue jsonOf(Number number)
@@ -83,7 +35,7 @@ public:
                    const SaveProgress& progress)
         : m_path(path.toStdString())
         , m_file(file)
-        , m_lines(file)
+        , m_gzip(file, Z_BEST_SPEED)
         , m_run(run)
         , m_events(events)
         , m_progress(progress)
@@ -91,8 +43,6 @@ public:
 
     Result<Ok> write()
     {
-        if (!m_lines.isReady())
-            return files::cannotWrite(m_path, files::systemReason(ENOMEM));
         for (const SavedBranch& branch : m_run.branches) {
             if (!branch.trace->waitUntilLoaded(m_progress))
                 return canceled();
@@ -124,11 +74,13 @@ public:
             if (auto written = writeBranch(branch); !written)
                 return written;
         }
-        m_lines.finish();
-        return m_file.commit();
+        const Result<Ok> finished = m_gzip.write({}, Z_FINISH);
+        return finished ? m_file.commit() : finished;
     }
 
 private:
+    // The file remembers a failure, and reports it when it is flushed or committed.
+    void addLine(const std::string& line) { (void)m_gzip.write(line + '\n'); }
     Error canceled() const { return {files::ErrorText::tr("%1: saving was canceled").arg(m_path)}; }
     const SavedBranch& at(std::size_t place) const { return m_run.branches.at(place - 1); }
     static std::uint64_t length(const SavedBranch& branch)
@@ -178,23 +130,21 @@ private:
         hash.add(first);
         if (auto hashed = addRest([&hash](const std::string& line) { hash.add(line + '\n'); }); !hashed)
             return hashed;
-        first.append(partHashMark)
-            .append(QByteArray::number(qulonglong{hash.value()}, 16).rightJustified(16, '0').toStdString())
-            .append("\"}");
+        first.append(partHashMark).append(trace::toHex16(hash.value())).append("\"}");
         if (first.size() > files::limit::recordingLineBytes) // No reader would take it.
             return files::cannotWrite(m_path,
                                       files::ErrorText::tr("the line is longer than %1")
                                           .arg(files::sizeText(files::limit::recordingLineBytes)));
-        m_lines.add(std::move(first));
-        return addRest([this](const std::string& line) { m_lines.add(line); });
+        addLine(first);
+        return addRest([this](const std::string& line) { addLine(line); });
     }
 
     Result<Ok> writeRecording()
     {
         const SavedBranch& shown = at(m_run.shown);
         const std::string header = toJsonLine(shown.trace->header());
-        m_lines.add(std::string(trace::savedRunMark) + std::to_string(savedRunVersion)
-                    + header.substr(header.find(',')));
+        addLine(std::string(trace::savedRunMark) + std::to_string(savedRunVersion)
+                + header.substr(header.find(',')));
         trace::Blake2b64 hash;
         Event end{1, {}, {}, trace::Ended{}};
         auto written = writeEvents(*shown.trace, 1, stored(shown), [&](const Event& event) {
@@ -203,11 +153,11 @@ private:
                 return;
             const std::string line = toJsonLine(event);
             hash.add(line + '\n');
-            m_lines.add(line);
+            addLine(line);
             end.n = event.n + 1;
         });
         end.body = trace::Ended{hash.value()};
-        m_lines.add(toJsonLine(end));
+        addLine(toJsonLine(end));
         return written;
     }
 
@@ -265,7 +215,7 @@ private:
 
     std::string m_path;
     files::OutputFile& m_file;
-    GzipLines m_lines;
+    files::GzipWriter m_gzip;
     const SavedRun& m_run;
     Events m_events;
     const SaveProgress& m_progress;
