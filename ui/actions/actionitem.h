@@ -12,7 +12,7 @@ namespace ui {
 struct ActionRegistry::Category {
     QString id;
     std::function<QString()> title;
-    QString parent; ///< empty for a menu of the menu bar
+    QString parent = {}; ///< the menu that holds it, if any
 };
 
 struct ActionRegistry::Item {

@@ -27,7 +27,7 @@ namespace ui {
 
 void ActionRegistry::fillMenuBar(QMenuBar* menuBar)
 {
-    for (const QString& category : contentsOf({}))
+    for (const QString& category : m_arrangements.value({}))
         menuBar->addMenu(createMenu(category, menuBar));
 }
 
@@ -37,7 +37,14 @@ QMenu* ActionRegistry::createMenu(const QString& category, QWidget* parent)
     menu->setObjectName(category);
     menu->menuAction()->setMenuRole(QAction::NoRole);
     menu->setToolTipsVisible(true);
-    fillMenu(menu, category);
+    for (const QString& id : m_arrangements.value(category)) {
+        if (const Item* item = find(id))
+            menu->addAction(item->action);
+        else if (findCategory(id))
+            menu->addMenu(createMenu(id, menu));
+        else
+            menu->addSeparator();
+    }
     m_menus.emplace_back(menu);
     // The state may have changed since the last refresh; what opens is what holds now.
     connect(menu, &QMenu::aboutToShow, this, &ActionRegistry::refresh);
@@ -45,15 +52,18 @@ QMenu* ActionRegistry::createMenu(const QString& category, QWidget* parent)
     return menu;
 }
 
-void ActionRegistry::fillMenu(QMenu* menu, const QString& category)
+void ActionRegistry::placeAfter(Item& item)
 {
-    for (const QString& id : contentsOf(category)) {
-        if (const Item* item = find(id))
-            menu->addAction(item->action);
-        else if (findCategory(id))
-            menu->addMenu(createMenu(id, menu));
-        else
-            menu->addSeparator();
+    const Item* above = find(item.spec.after);
+    Q_ASSERT_X(above && m_arrangements.value(above->spec.category).contains(above->spec.id),
+               "ActionRegistry::placeAfter", qPrintable(item.spec.after));
+    item.spec.category = above->spec.category;
+    QStringList& entries = m_arrangements[item.spec.category];
+    entries.insert(entries.indexOf(above->spec.id) + 1, item.spec.id);
+    for (const auto& menu : m_menus) {
+        if (menu && menu->objectName() == item.spec.category)
+            menu->insertAction(menu->actions().value(menu->actions().indexOf(above->action) + 1),
+                               item.action);
     }
 }
 
@@ -185,6 +195,7 @@ bool ActionRegistry::eventFilter(QObject* watched, QEvent* event)
             event->accept();
             return true;
         }
+        refresh(); // The key must find its action as it is now, also if nothing in the run has changed.
     }
     if (window && event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);

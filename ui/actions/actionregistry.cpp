@@ -36,8 +36,7 @@ ActionRegistry::~ActionRegistry() = default;
 
 void ActionRegistry::addCategory(const QString& id, std::function<QString()> title)
 {
-    const QString parent = id.section(QLatin1Char('/'), 0, -2);
-    m_categories.push_back(std::make_unique<Category>(Category{id, std::move(title), parent}));
+    m_categories.push_back(std::make_unique<Category>(Category{id, std::move(title)}));
 }
 
 void ActionRegistry::arrange(const QString& category, const QStringList& entries)
@@ -49,7 +48,7 @@ void ActionRegistry::arrange(const QString& category, const QStringList& entries
         else if (Category* menu = findCategory(id))
             menu->parent = category;
         else
-            Q_ASSERT_X(id.isEmpty() || id == u"*", "ActionRegistry::arrange", qPrintable(id));
+            Q_ASSERT_X(id.isEmpty(), "ActionRegistry::arrange", qPrintable(id));
     }
 }
 
@@ -61,21 +60,16 @@ ActionRegistry::Category* ActionRegistry::findCategory(const QString& id) const
 
 QStringList ActionRegistry::contentsOf(const QString& category) const
 {
-    const QStringList arranged = m_arrangements.value(category);
-    QStringList others; // its actions, then its menus
+    QStringList contents;
     for (const auto& item : m_items) {
-        if (item->spec.category != category || !item->spec.inMenus || arranged.contains(item->spec.id))
-            continue;
-        if (item->spec.separatorBefore && !others.isEmpty())
-            others << QString();
-        others << item->spec.id;
+        if (item->spec.category == category)
+            contents << item->spec.id;
     }
     for (const auto& child : m_categories) {
-        if (child->parent == category && !arranged.contains(child->id))
-            others << child->id;
+        if (child->id.section(u'/', 0, -2) == category)
+            contents << child->id;
     }
-    const qsizetype star = arranged.indexOf(u"*");
-    return star < 0 ? arranged + others : arranged.first(star) + others + arranged.sliced(star + 1);
+    return contents;
 }
 
 QAction* ActionRegistry::add(ActionSpec spec)
@@ -102,6 +96,8 @@ QAction* ActionRegistry::add(ActionSpec spec)
     m_byId.insert(id, item.get());
     updateState(*item);
     updateTexts(*item);
+    if (!item->spec.after.isEmpty())
+        placeAfter(*item);
     m_items.push_back(std::move(item));
     return m_items.back()->action;
 }
@@ -125,12 +121,15 @@ QStringList ActionRegistry::ids() const
 QStringList ActionRegistry::categories() const
 {
     QStringList result;
-    for (QStringList pending = contentsOf({}); !pending.isEmpty();) {
+    for (QStringList pending = m_arrangements.value({}); !pending.isEmpty();) {
         if (const QString id = pending.takeFirst(); findCategory(id)) {
             result << id;
-            pending = contentsOf(id) + pending;
+            pending = m_arrangements.value(id) + pending;
         }
     }
+    for (const auto& category : m_categories)
+        result << category->id;
+    result.removeDuplicates();
     return result;
 }
 
@@ -172,6 +171,12 @@ QString ActionRegistry::categoryTitle(const QString& id) const
     for (const Category* category = findCategory(id); category; category = findCategory(category->parent))
         titles.prepend(category->title().remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(QLatin1Char('&')));
     return titles.join(QStringLiteral(" › "));
+}
+
+QString ActionRegistry::placeOf(const QString& id) const
+{
+    const QString& category = find(id)->spec.category;
+    return m_arrangements.value(category, {id}).contains(id) ? categoryTitle(category) : QString();
 }
 
 std::optional<QString> ActionRegistry::reason(const QString& id) const

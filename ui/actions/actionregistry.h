@@ -40,12 +40,12 @@ public:
     ~ActionRegistry() override;
 
     // Declaring
-    /// A menu. A path ("view/docks") is a menu inside another, which comes first. Order is kept.
+    /// A group of actions. In a context menu, a path ("node/faults/crash") is a submenu of the shorter one.
     void addCategory(const QString& id, std::function<QString()> title);
     /// The category must be known and the id new.
     QAction* add(ActionSpec spec);
-    /// Moves these actions and menus into a menu, or into the menu bar for an empty category, and puts them in this
-    /// order. An empty entry is a separator. "*" stands for the menu's other contents, which otherwise come last.
+    /// Makes a category a menu of exactly these actions and menus, which move there. The empty category is the menu bar,
+    /// and an empty entry is a separator. What no call lists is in no menu.
     void arrange(const QString& category, const QStringList& entries);
     /// Who is acted on when nobody else is named (the selected node), and everybody who could be.
     void setTargets(std::function<std::optional<ActionTarget>()> current,
@@ -53,7 +53,7 @@ public:
 
     // Asking
     [[nodiscard]] QStringList ids() const;
-    [[nodiscard]] QStringList categories() const; ///< in the order of the menus
+    [[nodiscard]] QStringList categories() const; ///< the menus in their order, and then the others
     [[nodiscard]] const ActionSpec* spec(const QString& id) const;
     [[nodiscard]] QAction* action(const QString& id) const;
     [[nodiscard]] QString title(const QString& id) const;
@@ -61,6 +61,8 @@ public:
     [[nodiscard]] QString description(const QString& id) const;
     /// "View › Docks"
     [[nodiscard]] QString categoryTitle(const QString& id) const;
+    /// The title of its category, unless that is a menu that does not hold the action.
+    [[nodiscard]] QString placeOf(const QString& id) const;
     /// Why the action is forbidden now, for the current target or for the one given.
     [[nodiscard]] std::optional<QString> reason(const QString& id) const;
     [[nodiscard]] std::optional<QString> reason(const QString& id, const QVariant& target) const;
@@ -75,7 +77,6 @@ public:
 
     // Showing
     void fillMenuBar(QMenuBar* menuBar);
-    QMenu* createMenu(const QString& category, QWidget* parent);
     /// A menu of these actions on one target; an empty id is a separator. Forbidden ones are left out.
     /// The caller deletes it (or sets WA_DeleteOnClose).
     QMenu* createContextMenu(const QStringList& ids, const ActionTarget& target, QWidget* parent);
@@ -123,11 +124,13 @@ private:
     [[nodiscard]] const Item* find(const QString& id) const;
     [[nodiscard]] Item* find(const QString& id);
     [[nodiscard]] Category* findCategory(const QString& id) const;
-    [[nodiscard]] QStringList contentsOf(const QString& category) const; ///< as for arrange()
+    [[nodiscard]] QStringList contentsOf(
+        const QString& category) const; ///< its actions, then the categories below its path
     void updateTexts(Item& item);
     bool updateState(Item& item);
     void updateIcons();
-    void fillMenu(QMenu* menu, const QString& category);
+    QMenu* createMenu(const QString& category, QWidget* parent);
+    void placeAfter(Item& item);
     void retitleMenus();
     [[nodiscard]] bool keepsKey(const QWidget* focus, int key, Qt::KeyboardModifiers modifiers) const;
     void explainRefusedKey(int key, Qt::KeyboardModifiers modifiers);

@@ -65,9 +65,6 @@ void PaletteArguments::restoreShorthands(bool withSelectors)
 PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
 {
     PaletteCatalog catalog;
-    QHash<QString, QString> menus;
-    for (const QString& category : registry.categories())
-        menus.insert(category, registry.categoryTitle(category));
     for (const QString& id : registry.ids()) {
         const ActionSpec& spec = *registry.spec(id);
         if (!spec.inPalette)
@@ -76,7 +73,7 @@ PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
         command.id = id;
         command.title = registry.title(id).remove(QLatin1Char('&'));
         command.description = registry.description(id);
-        command.category = spec.inMenus ? menus.value(spec.category) : QString();
+        command.category = registry.placeOf(id);
         command.icon = spec.shownIcon();
         command.shortcut = registry.shortcutText(id);
         if (!spec.englishTitle.isEmpty() && spec.englishTitle != command.title)

@@ -99,12 +99,15 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
     } else if (const auto* link = std::get_if<LinkRef>(&subject)) {
         showLinkMenu(*link, global);
     } else {
-        QMenu* menu = m_actions.createContextMenu({QStringLiteral("cluster.append"), QStringLiteral("cluster/read"), QStringLiteral("cluster.killLeader"), QString(),
-                                                   QStringLiteral("faults.partition"), QStringLiteral("faults.healAll"), QString(),
-                                                   QStringLiteral("members.addNode"), QStringLiteral("cluster.dataCenters"), QStringLiteral("members.abortTransfer"), QString(),
-                                                   QStringLiteral("run.togglePlay"), QStringLiteral("run.step"), QString(),
-                                                   QStringLiteral("view.why"), QStringLiteral("view/arrangement"), QStringLiteral("view.fit")},
-                                                  ActionTarget{}, this);
+        QMenu* menu = m_actions.createContextMenu(
+            {QStringLiteral("cluster.append"), QStringLiteral("cluster/read"),
+             QStringLiteral("cluster.killLeader"), QString(), QStringLiteral("faults.partition"),
+             QStringLiteral("faults.healAll"), QString(), QStringLiteral("members.addNode"),
+             QStringLiteral("cluster.dataCenters"), QStringLiteral("members.abortTransfer"), QString(),
+             QStringLiteral("run.togglePlay"), QStringLiteral("run.step"), QString(),
+             QStringLiteral("view.why"), QStringLiteral("view/messages"), QStringLiteral("view/arrangement"),
+             QStringLiteral("view.fit")},
+            ActionTarget{}, this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         popUp(*menu, global, m_isPresenting);
     }
@@ -114,10 +117,9 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
 void ClusterView::showNodeMenu(const raft::NodeId& node, QPoint global)
 {
     const ActionTarget target{QString(text::id(node)), text::of(node)};
-    const QStringList usual = QStringLiteral("node.kill node.start node.timeOut node.append node.isolate node.seeAs").split(u' ');
-    QStringList ids = m_isPresenting ? usual : nodeMenu();
-    if (const QString ofLesson = QStringLiteral("scenario.move"); m_actions.spec(ofLesson))
-        ids.prepend(ofLesson);
+    const QStringList usual =
+        QStringLiteral("node.kill node.start node.timeOut node.append node.isolate node.seeAs").split(u' ');
+    const QStringList ids = m_firstOfNodeMenu + (m_isPresenting ? usual : nodeMenu());
     QMenu* menu = m_actions.createContextMenu(ids, target, this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (!m_isPresenting)

@@ -89,7 +89,7 @@ void HarmDialog::showSearch(const std::vector<raft::Rule>& deviations)
     m_lines->setVisible(!deviations.empty());
     m_basis->setText(
         deviations.empty()
-            ? tr("No line is changed. To change one, choose “Change a line…” in the menu Rule set.")
+            ? tr("No line is changed. To change one, choose “Change a line…” in the menu Cluster.")
             : tr("The search uses the rule set Basic, with these changes."));
     showAnswer({tr("Searching…")});
     m_progress->setValue(0);

@@ -350,12 +350,6 @@ void Headline::setHeight(int height)
         updateGeometry();
 }
 
-void Headline::setBrief(bool isBrief)
-{
-    if (std::exchange(m_isBrief, isBrief) != isBrief)
-        updateGeometry();
-}
-
 QString Headline::date() const
 {
     return m_bar->parts().empty() ? m_date->text() : QString();
@@ -663,8 +657,9 @@ QString Headline::background(const Event& event) const
 QSize Headline::sizeHint() const
 {
     const bool isNarrow = width() < m_themes.theme().scaled(560);
-    const int wanted = m_height + (isNarrow ? QFontMetrics(m_themes.theme().font(FontRole::Body)).lineSpacing() : 0);
-    const int most = !parentWidget() ? wanted : m_isBrief ? parentWidget()->height() / 5 : window()->height() * 2 / 15;
+    const int wanted =
+        m_height + (isNarrow ? QFontMetrics(m_themes.theme().font(FontRole::Body)).lineSpacing() : 0);
+    const int most = !parentWidget() ? wanted : window()->height() * 2 / 15;
     return {400, m_givenHeight > 0 ? m_givenHeight : std::clamp(most, m_leastHeight, wanted)};
 }
 

@@ -32,10 +32,9 @@ public:
 
     std::uint64_t shownEvent() const { return m_shown; }
     QString sentence() const;
-    QString explanation() const; // the small print below it
-    QString date() const;        // above it; empty while the sentence is current
-    void setHeight(int height);             // of the lesson's text whose place it takes; 0 for its own
-    void setBrief(bool isBrief);            // A diagram under the picture needs the height.
+    QString explanation() const;   // the small print below it
+    QString date() const;          // above it; empty while the sentence is current
+    void setHeight(int height);    // of the lesson's text whose place it takes; 0 for its own
     void setLingers(bool lingers); // on key moments, at teaching speed
     bool lingers() const { return m_lingers; }
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
@@ -95,7 +94,7 @@ private:
     ThemeManager& m_themes;
     Narrator m_narrator;
     bool m_awaitsProgram = false;
-    bool m_givesHints = true, m_isBrief = false;
+    bool m_givesHints = true;
     int m_height = 100, m_leastHeight = 60;
     QString m_words; // of the sentence; the label may have no room for all
     int m_givenHeight = 0;

@@ -167,7 +167,8 @@ bool PhaseBar::event(QEvent* event)
     }
     if (const auto* key =
             event->type() == QEvent::ShortcutOverride ? dynamic_cast<QKeyEvent*>(event) : nullptr;
-        key != nullptr && (key->key() == Qt::Key_Left || key->key() == Qt::Key_Right)) {
+        key != nullptr && !key->modifiers().testFlag(Qt::ControlModifier)
+        && (key->key() == Qt::Key_Left || key->key() == Qt::Key_Right)) {
         event->accept();
         return true;
     }

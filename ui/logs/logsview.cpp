@@ -10,6 +10,7 @@
 #include "ui/session/sessionfocus.h"
 #include "ui/session/standing.h"
 #include "ui/theme/thememanager.h"
+#include "ui/theme/zoomkey.h"
 
 #include <QContextMenuEvent>
 #include <QHelpEvent>
@@ -401,17 +402,15 @@ void LogsView::moveSelection(int columns, int rows)
         goTo(chosen);
 }
 
+bool LogsView::event(QEvent* event)
+{
+    return claimsZoomKey(*event) || QAbstractScrollArea::event(event);
+}
+
 void LogsView::keyPressEvent(QKeyEvent* event)
 {
-    if (event->modifiers().testFlag(Qt::ControlModifier)) {
-        switch (event->key()) {
-        case Qt::Key_Plus:
-        case Qt::Key_Equal: setZoom(m_zoom + 1); return;
-        case Qt::Key_Minus: setZoom(m_zoom - 1); return;
-        case Qt::Key_0: setZoom(0); return;
-        default: break;
-        }
-    }
+    if (isZoomKey(*event))
+        return setZoom(event->key() == Qt::Key_0 ? 0 : m_zoom + (event->key() == Qt::Key_Minus ? -1 : 1));
     switch (event->key()) {
     case Qt::Key_Left: moveSelection(-1, 0); return;
     case Qt::Key_Right: moveSelection(1, 0); return;

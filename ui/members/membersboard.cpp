@@ -287,6 +287,11 @@ void MembersBoard::contextMenuEvent(QContextMenuEvent* event)
 void MembersBoard::keyPressEvent(QKeyEvent* event)
 {
     const auto selected = m_session.selectedNode();
+    if (selected && event->modifiers().testFlag(Qt::ShiftModifier)
+        && (event->key() == Qt::Key_Up || event->key() == Qt::Key_Down)) {
+        const int area = static_cast<int>(m_draft.groupOf(*selected)) + (event->key() == Qt::Key_Up ? -1 : 1);
+        return move(*selected, static_cast<Group>(std::clamp(area, 0, members::groupCount - 1)));
+    }
     int at = -1;
     for (int i = 0; i < itemCount(); ++i) {
         if (isItemSelected(i))
@@ -303,14 +308,11 @@ void MembersBoard::keyPressEvent(QKeyEvent* event)
         if (itemCount() > 0)
             selectItem(at <= 0 ? itemCount() - 1 : at - 1);
         return;
-    case Qt::Key_V:
-    case Qt::Key_L:
-    case Qt::Key_O:
-        if (selected)
-            move(*selected, event->key() == Qt::Key_V ? Group::Voters : event->key() == Qt::Key_L ? Group::Learners : Group::Outside);
+    case Qt::Key_Escape:
+        discard();
         return;
-    case Qt::Key_Escape: discard(); return;
-    default: QWidget::keyPressEvent(event);
+    default:
+        QWidget::keyPressEvent(event);
     }
 }
 
@@ -318,14 +320,6 @@ void MembersBoard::keyPressEvent(QKeyEvent* event)
 
 bool MembersBoard::event(QEvent* event)
 {
-    // V, L and O move a server here, whatever they do elsewhere in the window.
-    if (event->type() == QEvent::ShortcutOverride && m_session.selectedNode()) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->modifiers() == Qt::NoModifier && (key->key() == Qt::Key_V || key->key() == Qt::Key_L || key->key() == Qt::Key_O)) {
-            event->accept();
-            return true;
-        }
-    }
     if (event->type() == QEvent::ToolTip) {
         auto* help = static_cast<QHelpEvent*>(event);
         if (const Chip* chip = m_board.chipAt(help->pos()))

@@ -102,7 +102,8 @@ void MembersPanel::retranslate()
 {
     m_board->setWhatsThis(tr("Drag nodes between the groups. To replace a member, drop a non-member on it. Nothing changes until you submit the draft."));
     m_board->setAccessibleName(tr("Cluster members"));
-    m_board->setAccessibleDescription(tr("Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions."));
+    m_board->setAccessibleDescription(tr("Left and Right select a node. Shift with Up or Down moves it to "
+                                         "another area. The Menu key shows its actions."));
     m_add->setText(tr("Add node"));
     m_joint->setText(tr("Joint consensus"));
     m_single->setText(tr("Single-server change"));

@@ -4,6 +4,7 @@
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelturn.h"
+#include "ui/theme/zoomkey.h"
 
 #include <QAccessible>
 #include <QContextMenuEvent>
@@ -328,22 +329,19 @@ void SpaceTimeView::pan(double share)
     setRange(timeline::moved(m_range, Duration(by), whole()));
 }
 
-// Plus, minus and 0 zoom here, whatever they do in the rest of the window.
 bool SpaceTimeView::event(QEvent* event)
 {
-    if (event->type() == QEvent::ShortcutOverride && m_session.isOpen()) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        if (timeline::isZoomKey(key->key(), key->modifiers())) {
-            event->accept();
-            return true;
-        }
-    }
-    return QAbstractScrollArea::event(event);
+    return claimsZoomKey(*event) || QAbstractScrollArea::event(event);
 }
 
 void SpaceTimeView::keyPressEvent(QKeyEvent* event)
 {
-    if (!m_session.isOpen() || (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != Qt::NoModifier) {
+    if (m_session.isOpen() && isZoomKey(*event)) {
+        event->key() == Qt::Key_0 ? showWholeRun() : zoomHere(event->key() == Qt::Key_Minus ? 2 : 0.5);
+        return;
+    }
+    if (!m_session.isOpen()
+        || (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != Qt::NoModifier) {
         QAbstractScrollArea::keyPressEvent(event);
         return;
     }
@@ -359,12 +357,6 @@ void SpaceTimeView::keyPressEvent(QKeyEvent* event)
         stepLane(1);
     } else if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) {
         pan(key == Qt::Key_PageUp ? -0.5 : 0.5);
-    } else if (key == Qt::Key_Plus || key == Qt::Key_Equal) {
-        zoomHere(0.5);
-    } else if (key == Qt::Key_Minus) {
-        zoomHere(2);
-    } else if (key == Qt::Key_0) {
-        showWholeRun();
     } else if (key == Qt::Key_Home) {
         setRange({Time{}, m_range.length()});
     } else if (key == Qt::Key_End) {

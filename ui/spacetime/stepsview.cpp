@@ -5,7 +5,7 @@
 #include "ui/session/session.h"
 #include "ui/spacetime/sheetpainter.h"
 #include "ui/theme/thememanager.h"
-#include "ui/timeline/timelinegeometry.h"
+#include "ui/theme/zoomkey.h"
 
 #include <QContextMenuEvent>
 #include <QPainter>
@@ -391,10 +391,10 @@ void StepsView::keyPressEvent(QKeyEvent* event)
         outdate();
     } else if (key == Qt::Key_End) {
         follow();
-    } else if (key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus) {
-        zoom(key == Qt::Key_Minus ? -1 : 1);
-    } else if (key == Qt::Key_0) {
+    } else if (isZoomKey(*event) && event->key() == Qt::Key_0) {
         zoom(-m_zoom);
+    } else if (isZoomKey(*event)) {
+        zoom(event->key() == Qt::Key_Minus ? -1 : 1);
     } else if ((key == Qt::Key_Return || key == Qt::Key_Enter) && cursorItem() >= 0) {
         selectItem(cursorItem());
     } else if (key == Qt::Key_Escape) {
@@ -418,13 +418,9 @@ void StepsView::contextMenuEvent(QContextMenuEvent* event)
 
 bool StepsView::event(QEvent* event)
 {
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto& key = static_cast<const QKeyEvent&>(*event);
-        if (timeline::isZoomKey(key.key(), key.modifiers())) {
-            event->accept();
-            return true;
-        }
-    } else if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+    if (claimsZoomKey(*event))
+        return true;
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
         m_focusFrame.take(static_cast<const QFocusEvent&>(*event));
         m_band.reset();
         viewport()->update();

@@ -264,10 +264,4 @@ Layout layOut(const Timeline& model, const Measures& measures, QSizeF size, cons
     return layout;
 }
 
-bool isZoomKey(int key, Qt::KeyboardModifiers modifiers)
-{
-    const bool zooms = key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus || key == Qt::Key_0;
-    return zooms && (modifiers & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == Qt::NoModifier;
-}
-
 } // namespace ui::timeline

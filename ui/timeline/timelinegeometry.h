@@ -131,8 +131,6 @@ inline constexpr raft::Duration shortestRange{1'000};
 // A range around an instant that stays where it is, `factor` times as long; within `whole`.
 Range zoomed(const Range& range, raft::Time around, double factor, const Range& whole, raft::Duration shortest = shortestRange);
 Range moved(const Range& range, raft::Duration by, const Range& whole);
-// Plus, minus and 0 zoom a time axis. On many keyboards, the plus needs Shift and shares its key with the equals sign.
-bool isZoomKey(int key, Qt::KeyboardModifiers modifiers);
 // The stretches of one node between the frame's left and right; what is narrower than a pixel is merged.
 std::vector<BandShape> layOutBands(const NodeLife& node, const Range& range, raft::Time edge, const Frame& frame, double top, double height);
 // 1, 2 or 5 times a power of ten microseconds.

@@ -10,6 +10,7 @@
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelturn.h"
+#include "ui/theme/zoomkey.h"
 #include "ui/timeline/timelineview.h"
 
 #include <QContextMenuEvent>
@@ -199,39 +200,49 @@ void TimelineView::showRow(std::size_t row)
         bar->setValue(static_cast<int>(std::ceil(top + frame.pitch - frame.rows.height())));
 }
 
-// Plus, minus and 0 zoom here, whatever they do in the rest of the window.
 bool TimelineView::event(QEvent* event)
 {
-    if (event->type() == QEvent::ShortcutOverride && m_session.isOpen()) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        if (timeline::isZoomKey(key->key(), key->modifiers())) {
-            event->accept();
-            return true;
-        }
-    }
-    return QAbstractScrollArea::event(event);
+    return claimsZoomKey(*event) || QAbstractScrollArea::event(event);
 }
 
 void TimelineView::keyPressEvent(QKeyEvent* event)
 {
-    if (!m_session.isOpen() || (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != Qt::NoModifier) {
+    if (m_session.isOpen() && isZoomKey(*event)) {
+        const Time center = std::clamp(m_session.playhead(), m_range.from, m_range.to);
+        event->key() == Qt::Key_0 ? showWholeRun() : zoom(event->key() == Qt::Key_Minus ? 2 : 0.5, center);
+        return;
+    }
+    if (!m_session.isOpen()
+        || (event->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != Qt::NoModifier) {
         QAbstractScrollArea::keyPressEvent(event);
         return;
     }
     const bool far = event->modifiers().testFlag(Qt::ShiftModifier);
     switch (event->key()) {
-    case Qt::Key_Left: stepPlayhead(far ? -0.1 : -0.01); return;
-    case Qt::Key_Right: stepPlayhead(far ? 0.1 : 0.01); return;
-    case Qt::Key_PageUp: stepPlayhead(-0.25); return;
-    case Qt::Key_PageDown: stepPlayhead(0.25); return;
-    case Qt::Key_Up: chooseRow(-1); return;
-    case Qt::Key_Down: chooseRow(1); return;
-    case Qt::Key_Home: m_session.seek(Time{}); return;
-    case Qt::Key_End: m_session.follow(); return;
-    case Qt::Key_Plus:
-    case Qt::Key_Equal: zoom(0.5, std::clamp(m_session.playhead(), m_range.from, m_range.to)); return;
-    case Qt::Key_Minus: zoom(2, std::clamp(m_session.playhead(), m_range.from, m_range.to)); return;
-    case Qt::Key_0: showWholeRun(); return;
+    case Qt::Key_Left:
+        stepPlayhead(far ? -0.1 : -0.01);
+        return;
+    case Qt::Key_Right:
+        stepPlayhead(far ? 0.1 : 0.01);
+        return;
+    case Qt::Key_PageUp:
+        stepPlayhead(-0.25);
+        return;
+    case Qt::Key_PageDown:
+        stepPlayhead(0.25);
+        return;
+    case Qt::Key_Up:
+        chooseRow(-1);
+        return;
+    case Qt::Key_Down:
+        chooseRow(1);
+        return;
+    case Qt::Key_Home:
+        m_session.seek(Time{});
+        return;
+    case Qt::Key_End:
+        m_session.follow();
+        return;
     case Qt::Key_Escape:
         if (m_session.timeMarks().stretch())
             return m_session.timeMarks().choose(std::nullopt);

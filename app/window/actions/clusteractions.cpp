@@ -9,6 +9,7 @@
 #include "app/window/runs/runcontroller.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/cluster/commands/commandtexts.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/datacentersdialog.h"
 #include "ui/dialogs/partitiondialog.h"
@@ -21,6 +22,8 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QMainWindow>
+
+#include <algorithm>
 
 namespace app {
 
@@ -147,6 +150,16 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .words(QT_TRANSLATE_NOOP("app::actions", "Append"), QT_TRANSLATE_NOOP("app::actions", "Sends the command in the toolbar's text field to the cluster."))
         .keys({QKeySequence(Qt::Key_A)})
         .unless(needsSupport(session, command::AppendCommand{}))
+        .unless([&session]() -> std::optional<QString> {
+            const auto hasStopped = [](const raft::trace::NodeState& node) {
+                return !node.up && node.stopped;
+            };
+            const bool areAllDown =
+                !session.state().nodes.empty() && std::ranges::all_of(session.state().nodes, hasStopped);
+            return areAllDown
+                ? std::optional(QString::fromStdString(raft::cluster::text::noNodeIsUp().message))
+                : std::nullopt;
+        })
         .does(deeds.append);
     menu.action("cluster.appendStream", "activity")
         .words(QT_TRANSLATE_NOOP("app::actions", "Append a stream…"), QT_TRANSLATE_NOOP("app::actions", "Sends requests at a steady rate until you stop the stream."))

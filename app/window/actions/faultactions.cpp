@@ -10,7 +10,6 @@
 #include "ui/session/session.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace app {
 
@@ -20,14 +19,19 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
 {
     const ActionMenu menu(registry, "faults", QT_TRANSLATE_NOOP("app::actions", "&Faults"));
     const VerbMenu described{registry, session, "faults"};
-    described.action("partition").words(QT_TRANSLATE_NOOP("app::actions", "Partition…")).does(deeds.partition);
-    bool first = true;
+    described.action("partition")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Partition…"))
+        .unless([&session] {
+            return session.state().nodes.size() > 1
+                ? std::nullopt
+                : std::optional(Tr::tr("A partition needs at least two nodes."));
+        })
+        .does(deeds.partition);
     for (const ui::faults::Preset preset : ui::faults::allPresets()) {
         menu.action(QStringLiteral("faults.preset.") + ui::faults::presetId(preset), "cut")
             .title([preset] { return ui::faults::presetTitle(preset); })
             .description([preset] { return ui::faults::presetDescription(preset); })
             .harmful()
-            .separated(std::exchange(first, false))
             .unless(needsSupport(session, command::Inflict{raft::trace::fault::Partition{}}))
             .unless([preset, &session] { return ui::faults::obstacleTo(preset, session.state()); })
             .does([preset, &session] {

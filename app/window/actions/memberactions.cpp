@@ -5,6 +5,8 @@
 #include "app/window/actions/verbactions.h"
 #include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/recovery.h"
+#include "raftcore/cluster/commands/commandtexts.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/members/draft.h"
 #include "ui/session/session.h"
@@ -25,7 +27,11 @@ namespace {
 
 std::optional<QString> noLeader(const ClusterState& state)
 {
-    return state.leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
+    const raft::trace::NodeState* leader = state.leader();
+    if (!leader)
+        return Tr::tr("There is no leader right now.");
+    return leader->paused ? std::optional(Tr::tr("%1 is paused.").arg(ui::text::of(leader->id)))
+                          : std::nullopt;
 }
 
 // The members as they are, with this node in another place.
@@ -59,10 +65,43 @@ std::optional<QString> cannotBe(ui::members::Group group, const ClusterState& st
     return ui::members::obstacleToSingle(withOneIn(group, node->id, *now), state);
 }
 
+// The node must be running and pass the test. Otherwise, the reason is the cluster's own refusal.
+auto needsAtNode(const ui::Session& session, raft::Error (*refusal)(const NodeId&),
+                 bool (*test)(const raft::trace::NodeState&))
+{
+    return [&session, refusal, test](const QVariant& target) -> std::optional<QString> {
+        if (auto reason = obstacleAtNode(session, target, Verb::Needs::Running))
+            return reason;
+        const raft::trace::NodeState* node = session.state().node(nodeOf(target)); // null for a data center
+        return !node || test(*node) ? std::nullopt
+                                    : std::optional(QString::fromStdString(refusal(node->id).message));
+    };
+}
+
 bool transferIsUnderWay(const ClusterState& state)
 {
     const raft::trace::NodeState* leader = state.leader();
     return leader && leader->transfer && leader->transfer->isUnderWay();
+}
+
+// The cluster makes the same two checks, but only after the user has accepted the loss of data.
+std::optional<QString> cannotForceRecovery(const ui::Session& session)
+{
+    const ClusterState& state = session.state();
+    const ui::why::Evidence evidence(state, session.playhead(), *session.trace(), session.index());
+    const auto holdsForMajority = [&state](const std::function<bool(const raft::trace::NodeState&)>& test) {
+        const auto holds = [&](const NodeId& id) {
+            return state.node(id) != nullptr && test(*state.node(id));
+        };
+        return state.members() != nullptr && quorumState(*state.members(), holds) == raft::QuorumState::Won;
+    };
+    if (holdsForMajority([&evidence](const auto& node) { return !ui::why::isRecovering(evidence, node); }))
+        return QCoreApplication::translate(
+            "Cluster", "Force recovery is not needed: a majority of the voters still have their disks.");
+    if (!holdsForMajority([](const auto& node) { return node.up && !node.paused; }))
+        return QCoreApplication::translate(
+            "Cluster", "Force recovery needs a majority of the voters running. Restart them first.");
+    return std::nullopt;
 }
 
 bool confirmsForcedRecovery()
@@ -146,9 +185,27 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
             QT_TRANSLATE_NOOP("app::actions", "Adds the node to the voters with a single-server change."));
     addMove(ui::members::Group::Learners, "node.makeLearner", "book", QT_TRANSLATE_NOOP("app::actions", "Make learner"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a learner"),
             QT_TRANSLATE_NOOP("app::actions", "A learner receives the log but does not vote."));
-    addMove(ui::members::Group::Outside, "node.remove", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
-            QT_TRANSLATE_NOOP("app::actions", "Removes the node from the configuration with a single-server change. The node keeps running."));
-    nodeMenu.addAll(VerbPlace::Menu::NodeAdministration);
+    addMove(
+        ui::members::Group::Outside, "node.remove", "door-exit",
+        QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"),
+        QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
+        QT_TRANSLATE_NOOP(
+            "app::actions",
+            "Removes the node from the configuration with a single-server change. The node keeps running."));
+    nodeMenu.action("snapshot")
+        .unlessFor(needsAtNode(session, &raft::cluster::text::nothingToSnapshot,
+                               [](const raft::trace::NodeState& node) {
+                                   return node.lastApplied
+                                       > (node.snapshot ? node.snapshot->index : raft::Index());
+                               }))
+        .doesTo(
+            [&session](const QVariant& target) { session.submit(command::TakeSnapshot{nodeOf(target)}); });
+    nodeMenu.action("forget-leader")
+        .unlessFor(needsAtNode(
+            session, &raft::cluster::text::noLeaderToForget,
+            [](const raft::trace::NodeState& node) { return node.leader.value_or(node.id) != node.id; }))
+        .doesTo(
+            [&session](const QVariant& target) { session.submit(command::ForgetLeader{nodeOf(target)}); });
     clusterMenu.action("add").does([&session] { session.submit(command::AddNode{}); });
     clusterMenu.action("abort-change")
         .unless([&session] { return cannotCancelChange(session.state()); })
@@ -159,6 +216,7 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
     clusterMenu.action("force-recovery")
         .words(QT_TRANSLATE_NOOP("app::actions", "Force recovery…"))
         .harmful()
+        .unless([&session] { return cannotForceRecovery(session); })
         .does([&session] {
             if (confirmsForcedRecovery())
                 session.submit(command::ForceRecovery{});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The menu bar. Each menu has a few frequent commands at its top, and the rest in submenus.
+// The menu bar has what a newcomer looks for. Every other action has only the palette, its key and its context menus.
 #include "app/window/actions/actions.h"
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/tr.h"
@@ -12,56 +12,56 @@
 #include <QMainWindow>
 #include <QMenuBar>
 
+#include <array>
+
 namespace app {
 
 namespace {
 
 struct MenuLayout {
-    const char* id;
-    const char* title;   // null if the menu is declared elsewhere, together with its actions
+    const char* id;      // of a category
     const char* entries; // as for ActionRegistry::arrange(), with "|" for a separator
 };
 
-// An action that is listed twice belongs to the later menu.
-constexpr MenuLayout menuLayouts[] = {
-    {"", nullptr, "file edit view run cluster help"},
+constexpr std::array<MenuLayout, 13> menuLayouts{{
+    {"", "file edit view run cluster help"},
 
-    {"help", nullptr, "lessons.continue cluster.scenarios help.tour | help.manual * | help.about"},
+    {"file",
+     "cluster.new cluster.fromLogs cluster.open file/recent | lessons | file.save file.saveAs "
+     "cluster/exports | cluster.quit"},
+    {"file/recent", "file.clearRecent"},
+    {"lessons",
+     "cluster.scenarios lessons.last scenario.end | lessons.handIn lessons.solution | lessons.new "
+     "cluster.saveScenario lessons.edit"},
+    {"cluster/exports",
+     "cluster.exportPicture cluster.copyPicture cluster.exportHandout cluster.exportFilm | "
+     "cluster.exportPage lessons.exportLesson lessons.exportCourse | cluster.record cluster.save"},
 
-    {"file", nullptr,
-     "cluster.new cluster.fromLogs cluster.open file/recent cluster.anotherRun | lessons | file.save "
-     "file.saveAs "
-     "cluster/exports | * | cluster.quit"},
-    {"lessons", nullptr, "lessons.continue lessons.last cluster.scenarios"},
-    {"cluster/exports", nullptr, "* | cluster.record cluster.save cluster/export"},
-
-    {"edit", nullptr,
+    {"edit",
      "edit.undo edit.redo | cluster.copyLink cluster.openLink | view.palette view.searchEvents "
-     "view.goToIndex * | view.preferences"},
+     "time.bookmark | view.preferences"},
 
-    {"view", nullptr,
-     "view.why view.askMe view.markFates | view/stage view/workspace view/docks | "
-     "view/zoom view/arrangement "
-     "view/messages | *"},
-    {"view/docks", nullptr, "* | view.nextPanel view.previousPanel | view.resetLayout"},
+    {"view",
+     "view.why view.askMe view.markFates | view/docks view.resetLayout | view.zoomIn view.zoomOut "
+     "view.fit | view.presenter view.fullScreen"},
+    {"view/docks",
+     "view.dock.logs view.dock.votes view.dock.time view.dock.legend view.dock.page | view.dock.faults "
+     "view.dock.members view.dock.rules view.dock.tuning view.dock.packets | view.dock.events view.dock.why "
+     "view.dock.costs view.dock.outcomes view.dock.clients view.dock.state view.dock.inspector"},
 
-    {"run", nullptr,
-     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
-     "time.whatIf run/branches | * cluster.experiments"},
-    {"run/forward", nullptr, "run.toEnd | *"},
-    {"run/back", nullptr,
-     "run.toStart run.playBackwards | time.longestOutage time.replayOutage time.luck cluster.sweep | *"},
-    {"run/speed", QT_TRANSLATE_NOOP("app::actions", "Speed"),
-     "run.slower run.faster | run.teachingSpeed run.trueSpeed run.fullSpeed | run.linger"},
+    {"run",
+     "run.togglePlay run.step run.stepBack run.slower run.faster | run.toStart run.toEnd "
+     "time.longestOutage | time.fork time.whatIf time.compare cluster.experiments"},
 
-    {"cluster", nullptr,
-     "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition faults.healAll "
-     "faults | node cluster/members cluster/rules cluster.electionsByHand"},
-    {"cluster/rules", nullptr, "* | cluster.changeLine cluster.findHarm cluster.trueRule"},
-    {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
-     "members.addNode cluster.dataCenters cluster.names members.abortChange members.abortTransfer | "
-     "cluster.forceRecovery"},
-};
+    {"cluster",
+     "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition "
+     "faults.healAll node | members.addNode cluster.dataCenters | cluster.electionsByHand "
+     "cluster.changeLine cluster.findHarm"},
+    {"cluster/read", "read.log read.readIndex read.lease read.local"},
+    {"node", "node.kill node.start node.timeOut node.isolate | node.seeAs node.inspect"},
+
+    {"help", "lessons.continue | help.manual help.shortcuts help.tour | help.about"},
+}};
 
 void declareFileActions(const WindowContext& context)
 {
@@ -97,10 +97,6 @@ void declareFileActions(const WindowContext& context)
 void makeMenus(const WindowContext& context, FileOpener& opener)
 {
     declareFileActions(context);
-    for (const MenuLayout& menu : menuLayouts) {
-        if (menu.title != nullptr)
-            context.actions.addCategory(QString::fromLatin1(menu.id), [&menu] { return Tr::tr(menu.title); });
-    }
     for (const MenuLayout& menu : menuLayouts) {
         context.actions.arrange(QString::fromLatin1(menu.id),
                                 QString::fromLatin1(menu.entries).remove(u'|').split(u' '));

@@ -93,7 +93,6 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
         .words(QT_TRANSLATE_NOOP("app::actions", "See as this node"), QT_TRANSLATE_NOOP("app::actions", "Shows only what the node knows. Click another node to change sides, and press Esc to return."))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "See as %1"))
         .keys({QKeySequence(Qt::Key_F2)})
-        .separated()
         .unless([&session]() -> std::optional<QString> {
             const QString obstacle = ui::scene::obstacleToViewpoints(session.header());
             return obstacle.isEmpty() ? std::nullopt : std::optional(obstacle);
@@ -111,14 +110,12 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
     menu.action("node.select", "target")
         .words(QT_TRANSLATE_NOOP("app::actions", "Select node"))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "Select %1"))
-        .hiddenInMenus()
         .doesTo([&session](const QVariant& target) { session.select(ui::NodeRef{nodeOf(target)}); });
     // 1 … 9 select.
     for (int i = 1; i <= 9; ++i) {
         menu.action(QStringLiteral("node.select%1").arg(i))
             .title([i] { return Tr::tr("Select node %1").arg(i); })
             .keys({QKeySequence(Qt::Key_0 + i)})
-            .hiddenInMenus()
             .hiddenInPalette()
             .unless([&session, i]() -> std::optional<QString> {
                 return static_cast<std::size_t>(i) <= session.state().nodes.size() ? std::nullopt : std::optional(Tr::tr("There is no such node."));

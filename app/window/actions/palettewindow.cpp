@@ -139,8 +139,8 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
         if (entry.category == filters) // "clients" means the panel, not the filter of the same name
             entry.bias = -3;
         if (entry.id.startsWith(u"view.stage.")) {
-            // Logs and Votes are at home in their panels, but the diagram is best read on the stage.
-            entry.bias = entry.id == u"view.stage.messages" ? 1 : -1;
+            // Logs and Votes are at home in their panels, but Messages and Charts have none.
+            entry.bias = entry.id == u"view.stage.messages" || entry.id == u"view.stage.charts" ? 1 : -1;
             entry.offer = [choose = entry.offer, title = entry.title](const PaletteArguments& given) {
                 ui::PaletteOffer offer = choose(given);
                 offer.title = Tr::tr("Put on the stage: %1").arg(title);
@@ -149,8 +149,7 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
         }
         if (!entry.id.startsWith(u"view.dock."))
             continue;
-        if (entry.id != u"view.dock.spacetime")
-            entry.phrases << entry.id.section(QLatin1Char('.'), -1);
+        entry.phrases << entry.id.section(QLatin1Char('.'), -1);
         entry.offer = [toggle = entry.offer, title = entry.title](PaletteArguments given) {
             given.on = given.on.value_or(true);
             ui::PaletteOffer offer = toggle(given);

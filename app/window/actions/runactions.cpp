@@ -71,7 +71,7 @@ Forbidden atBeginning(ui::Session& session)
     };
 }
 
-void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Session& session)
+void declareSteps(const ActionMenu& menu, ui::Session& session)
 {
     menu.action("run.step", "player-track-next")
         .words(QT_TRANSLATE_NOOP("app::actions", "Step"), QT_TRANSLATE_NOOP("app::actions", "Advances by one step. The box next to the button sets the step size."))
@@ -82,17 +82,16 @@ void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Sess
         .keys({QKeySequence(Qt::Key_Comma)})
         .unless(atBeginning(session))
         .does([&session] { session.stepBack(); });
-    const ActionMenu forward(registry, "run/forward", QT_TRANSLATE_NOOP("app::actions", "Forward"));
     for (const StepWords& step : stepWords()) {
-        forward.action(step.forward, step.icon).words(step.forwardTitle, step.forwardDescription).keys(step.forwardKeys).does([&session, kind = step.kind] {
-            session.stepForwardTo(kind);
-        });
-    }
-    const ActionMenu back(registry, "run/back", QT_TRANSLATE_NOOP("app::actions", "Back"));
-    for (const StepWords& step : stepWords()) {
-        back.action(step.back, step.icon).words(step.backTitle).keys(step.backKeys).unless(atBeginning(session)).does([&session, kind = step.kind] {
-            session.stepBackTo(kind);
-        });
+        menu.action(step.forward, step.icon)
+            .words(step.forwardTitle, step.forwardDescription)
+            .keys(step.forwardKeys)
+            .does([&session, kind = step.kind] { session.stepForwardTo(kind); });
+        menu.action(step.back, step.icon)
+            .words(step.backTitle)
+            .keys(step.backKeys)
+            .unless(atBeginning(session))
+            .does([&session, kind = step.kind] { session.stepBackTo(kind); });
     }
 }
 
@@ -113,7 +112,7 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session)
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_Space)})
         .unless(atBeginning(session))
         .does([&session] { session.playBackwards(); });
-    declareSteps(menu, registry, session);
+    declareSteps(menu, session);
     menu.action("run.toStart", "player-skip-back")
         .words(QT_TRANSLATE_NOOP("app::actions", "Go to start"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the start of the run."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Home)})

@@ -49,7 +49,6 @@ void declareBranches(const ActionMenu& menu, const WindowContext& context, Branc
     menu.action("time.previousBranch", "arrow-up")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous branch"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Up)})
-        .separated()
         .unless(alone)
         .does([&] { branches.stepBranch(-1); });
     menu.action("time.nextBranch", "arrow-down")
@@ -57,8 +56,14 @@ void declareBranches(const ActionMenu& menu, const WindowContext& context, Branc
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Down)})
         .unless(alone)
         .does([&] { branches.stepBranch(1); });
-    menu.action("time.renameBranch", "typography").words(QT_TRANSLATE_NOOP("app::actions", "Rename branch…")).unless(alone).does([&] { branches.renameBranch(tree.current()); });
-    menu.action("time.removeBranch", "trash").words(QT_TRANSLATE_NOOP("app::actions", "Delete branch…")).unless(alone).does([&] { branches.removeBranch(tree.current()); });
+    menu.action("time.renameBranch", "typography")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Rename branch…"))
+        .unless(alone)
+        .does([&] { branches.renameBranch(tree.current()); });
+    menu.action("time.removeBranch", "trash")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Delete branch…"))
+        .unless([&] { return branches.noRemoval(tree.current()); })
+        .does([&] { branches.removeBranch(tree.current()); });
 }
 
 void declareBookmarks(const ActionMenu& menu, ui::Session& session, BookmarkController& bookmarks)
@@ -148,8 +153,9 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
         .unless([&] { return branches.noTrueRule(); })
         .does([&] { branches.compareWithTrueRule(); });
     declareBranches(menu, context, branches);
-    declareOutages({context.actions, "run/back", QT_TRANSLATE_NOOP("app::actions", "Back")}, context.session);
-    declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")}, context.session, bookmarks);
+    declareOutages({context.actions, "run"}, context.session);
+    declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")},
+                     context.session, bookmarks);
 }
 
 } // namespace app

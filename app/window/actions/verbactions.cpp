@@ -121,9 +121,7 @@ ActionBuilder VerbMenu::action(std::string_view name) const
     const Verb& verb = *raft::cluster::findVerbOrVariant(name);
     const VerbPlace place = placeOf(verb);
     ActionBuilder made(registry, QString::fromLatin1(category), place.id.c_str(), place.icon);
-    made.title([&verb] { return verb.title(); })
-        .englishTitle(verb.texts.title)
-        .separated(place.startsSection);
+    made.title([&verb] { return verb.title(); }).englishTitle(verb.texts.title);
     made.description([&verb, amount = suggestedAmount(verb)] {
         return amount.isEmpty()
             ? verb.help()

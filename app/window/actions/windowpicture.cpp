@@ -53,8 +53,8 @@ void declareArrangements(const WindowContext& context)
     add("view.grid", "grid-dots", Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Grid"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in rows, which suits large clusters."), Arrangement::Grid);
     add("view.free", "route", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Free"), QT_TRANSLATE_NOOP("app::actions", "Keeps the nodes where you put them. Hold Shift and drag to move one."), Arrangement::Free);
     menu.action("view.resetPlaces", "refresh")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Reset node positions"), QT_TRANSLATE_NOOP("app::actions", "Puts all nodes back on the ring."))
-        .separated()
+        .words(QT_TRANSLATE_NOOP("app::actions", "Reset node positions"),
+               QT_TRANSLATE_NOOP("app::actions", "Puts all nodes back on the ring."))
         .does([&context] { context.picture.resetPlaces(); });
 }
 
@@ -96,7 +96,6 @@ void declareLinkActions(const WindowContext& context)
     menu.action("links.next", "arrow-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Select next link"), QT_TRANSLATE_NOOP("app::actions", "Steps through the outgoing and then the incoming links of the selected node."))
         .keys({QKeySequence(Qt::Key_R)})
-        .separated()
         .does([&context] { context.picture.selectNextLink(1); });
     menu.action("links.previous", "arrow-left")
         .words(QT_TRANSLATE_NOOP("app::actions", "Select previous link"))
@@ -108,7 +107,6 @@ void declareLinkActions(const WindowContext& context)
     menu.action("packets.next", "arrow-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Select next packet"), QT_TRANSLATE_NOOP("app::actions", "Steps through the packets in flight, oldest first."))
         .keys({QKeySequence(Qt::Key_Y)})
-        .separated()
         .unless(nothingFlies)
         .does([&context] { context.picture.selectNextPacket(1); });
     menu.action("packets.previous", "arrow-left")

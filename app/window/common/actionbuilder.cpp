@@ -98,15 +98,9 @@ ActionBuilder& ActionBuilder::harmful()
     return *this;
 }
 
-ActionBuilder& ActionBuilder::separated(bool on)
+ActionBuilder& ActionBuilder::after(const char* id)
 {
-    m_spec.separatorBefore = on;
-    return *this;
-}
-
-ActionBuilder& ActionBuilder::hiddenInMenus()
-{
-    m_spec.inMenus = false;
+    m_spec.after = QString::fromLatin1(id);
     return *this;
 }
 

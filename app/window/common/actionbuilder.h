@@ -33,8 +33,8 @@ public:
     ActionBuilder& unlessFor(std::function<std::optional<QString>(const QVariant& target)> forbidden);
     ActionBuilder& checkedIf(std::function<bool()> checked);
     ActionBuilder& harmful();
-    ActionBuilder& separated(bool on = true); // starts a new group of its menu
-    ActionBuilder& hiddenInMenus();
+    // For an add-on, which declares its actions when the menus stand: asks for the place below that action.
+    ActionBuilder& after(const char* id);
     ActionBuilder& hiddenInPalette();
 
     // The last step.
@@ -46,10 +46,14 @@ private:
     ui::ActionSpec m_spec;
 };
 
-// A menu that actions are added to.
+// A category that actions are added to. The table in menus.cpp decides which of them are in a menu.
 class ActionMenu {
 public:
     ActionMenu(ui::ActionRegistry& registry, const char* id, const char* title); // declares it, too
+    ActionMenu(ui::ActionRegistry& registry, const char* id)
+        : m_registry(registry)
+        , m_id(QString::fromLatin1(id))
+    { }
     ActionBuilder action(const char* id, const char* icon = "") const { return {m_registry, m_id, id, icon}; }
     ActionBuilder action(const QString& id, const char* icon = "") const { return action(id.toLatin1().constData(), icon); }
 

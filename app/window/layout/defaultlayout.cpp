@@ -32,8 +32,6 @@ constexpr int questionHeight = 340, exerciseHeight = 410; // of the task
 constexpr int thinTimeline = 64;
 constexpr int namedTimeline = 110;    // Its rows have their names.
 constexpr int branchedTimeline = 146; // It also has room for two branches.
-constexpr int diagramHeight = 245;    // the tabs, and five lanes with their marks or three charts
-constexpr int besideDiagram = 388;    // the picture with its tabs and its sentence, and the timeline
 
 Qt::DockWidgetArea areaOf(PanelSpec::Place place)
 {
@@ -109,11 +107,10 @@ bool DefaultLayout::hasRoomForTabs(bool hasTimeline) const
     return !keepsHalfForPicture() || roomForTimeline() - missing >= (hasTimeline ? scaled(thinTimeline) : 0);
 }
 
-// Without a diagram above it, it depends on the window alone.
+// Unless the stage has a time axis too, it depends on the window alone.
 int DefaultLayout::timelineHeight(Workspace workspace) const
 {
-    if (workspace == Workspace::Analyze || openAt(Place::Bottom, shapeFor(workspace)).size() > 1
-        || m_context.stage.shown() == Stage::View::Messages) {
+    if (m_context.stage.showsWholeRun()) {
         m_branches.setMostHeight(columnHeight());
         return m_context.panels.dock("time")->widget()->sizeHint().height();
     }
@@ -129,6 +126,8 @@ int DefaultLayout::timelineHeight(Workspace workspace) const
 DefaultLayout::Place DefaultLayout::placeOf(const PanelSpec& panel, const Shape& shape)
 {
     Place place = panel.place;
+    if (shape.workspace == Workspace::Analyze && !shape.isEarlier)
+        return place == Place::Bottom ? place : Place::LowerRight;
     if (shape.workspace == Workspace::Analyze && (place == Place::UpperRight || place == Place::RightOrLeft))
         place = Place::Left;
     // In Faults, the controls stand above their costs, so that one wide column leaves the rest to the picture.
@@ -159,9 +158,7 @@ bool DefaultLayout::hasShape(const Shape& shape) const
         for (QDockWidget* dock : docks) {
             QList<QDockWidget*> tabs = m_window.tabifiedDockWidgets(dock);
             tabs.removeIf([](const QDockWidget* tab) { return tab->isHidden(); });
-            QDockWidget* timeline = m_context.panels.dock("time"); // It never becomes a tab.
-            const qsizetype expected = dock == timeline ? 0 : docks.size() - docks.count(timeline) - 1;
-            if (m_window.dockWidgetArea(dock) != areaOf(place) || tabs.size() != expected)
+            if (m_window.dockWidgetArea(dock) != areaOf(place) || tabs.size() != docks.size() - 1)
                 return false;
         }
     }
@@ -176,16 +173,15 @@ void DefaultLayout::place(const Shape& shape)
         panel.dock->setFloating(false);
         m_window.removeDockWidget(panel.dock);
     }
-    // The side panels run the full height, except that the charts and the diagram of Analyze get the full width.
-    const bool isAnalyze = shape.workspace == Workspace::Analyze;
-    m_window.setCorner(Qt::BottomLeftCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::LeftDockWidgetArea);
-    m_window.setCorner(Qt::BottomRightCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::RightDockWidgetArea);
+    // The side panels run the full height.
+    m_window.setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
+    m_window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     for (const Place place : {Place::Left, Place::UpperRight, Place::LowerRight, Place::Bottom}) {
         QDockWidget* first = nullptr;
         for (const Panels::Panel& panel : m_context.panels.all()) {
             if (placeOf(panel.spec, shape) != place)
                 continue;
-            if (first != nullptr && panel.dock != m_context.panels.dock("time"))
+            if (first != nullptr)
                 m_window.tabifyDockWidget(first, panel.dock);
             else
                 m_window.addDockWidget(areaOf(place), first = panel.dock, Qt::Vertical);
@@ -204,9 +200,9 @@ void DefaultLayout::apply(Workspace workspace, const QStringList& extras)
             panel.dock->show();
     }
     // Of those that share a place, the last one ends up in front.
-    const std::array fronts = workspace == Workspace::Analyze
-        ? std::array{"events", "logs", "clients", "charts"}
-        : std::array{"costs", "legend", "logs", "faults"};
+    const auto fronts = workspace == Workspace::Analyze
+        ? QList<const char*>{"events"}
+        : QList<const char*>{"costs", "legend", "logs", "faults"};
     for (const char* id : fronts) {
         if (!m_context.panels.dock(id)->isHidden())
             m_context.panels.dock(id)->raise();
@@ -263,15 +259,14 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
     const auto share = [this](int percent, int most) {
         return std::min(m_window.width() * percent / 100, scaled(most));
     };
-    const bool isAnalyze = shape.workspace == Workspace::Analyze;
     if (const QList<QDockWidget*> left = openAt(Place::Left, shape); !left.isEmpty()) {
         const bool hasInspector = left.contains(m_context.panels.dock("inspector"));
         const bool showsSource =
             hasInspector && !m_context.session.header().knows(raft::trace::Known::Inputs);
         docks << left.first();
-        const int wanted = showsSource  ? share(34, 620)
-            : isAnalyze || hasInspector ? share(26, 520)
-                                        : std::max(scaled(240), share(21, 380));
+        const int wanted = showsSource ? share(34, 620)
+            : hasInspector             ? share(26, 520)
+                                       : std::max(scaled(240), share(21, 380));
         widths << std::max(
             wanted, std::min(m_context.panels.tabs().sizeOfTabs(*left.first()).width(), share(30, 620)));
     }
@@ -284,8 +279,10 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
             isLesson && right.contains(m_context.panels.dock("logs")) && openAt(Place::Left, shape).isEmpty();
         if (shape.workspace == Workspace::Faults && openAt(Place::Left, shape).isEmpty())
             widths << std::max(share(48, costsWidth), share(40, 1100));
+        else if (shape.workspace == Workspace::Analyze)
+            widths << share(40, 900);
         else
-            widths << (isAnalyze ? share(40, 900) : getsHalf ? share(47, 1200) : share(33, 620));
+            widths << (getsHalf ? share(47, 1200) : share(33, 620));
     }
 }
 
@@ -346,13 +343,8 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         heights << height << std::max(1, column - height);
     }
     for (QDockWidget* dock : openAt(Place::Bottom, shape)) {
-        const bool isDiagram = dock != m_context.panels.dock("time");
         docks << dock;
-        heights << (isDiagram
-                        ? std::max((column - m_context.stage.middle().y()) * 35 / 100,
-                                   std::min(scaled(diagramHeight), column - scaled(besideDiagram)))
-                        : std::max(
-                              1, std::min(timelineHeight(shape.workspace), dock->widget()->maximumHeight())));
+        heights << std::max(1, std::min(timelineHeight(shape.workspace), dock->widget()->maximumHeight()));
     }
 }
 

@@ -22,7 +22,7 @@ public:
     // Also opens the workspace's panels and the extra ones, and closes the others.
     void apply(Workspace workspace, const QStringList& extras);
     // Renews the widths, the heights or both. It does nothing if the user has moved a panel elsewhere.
-    // With `mayBeEarlier`, the default of Faults up to release 0.9 counts as not moved.
+    // With `mayBeEarlier`, the default up to release 0.9 counts as not moved.
     void fit(Workspace workspace, Qt::Orientations sizes, bool mayBeEarlier);
     // The picture keeps half of the window's height. The words under it come next, and then the timeline.
     [[nodiscard]] int roomForLesson() const; // 0 in a window that is too small for that rule
@@ -39,7 +39,7 @@ private:
         bool isNarrow = false;
         bool isLow = false;
         bool hasTask = false;   // of an exercise, which must be seen together with the panels that it names
-        bool isEarlier = false; // Up to release 0.9, the controls of Faults had a column of their own.
+        bool isEarlier = false; // Up to release 0.9, Faults and Analyze also had a left column.
         friend bool operator==(const Shape&, const Shape&) = default;
     };
 

@@ -21,12 +21,13 @@ enum class Workspace : std::uint8_t { Learn, Faults, Analyze };
 
 // One row of the panel table.
 struct PanelSpec {
+    // In Analyze, all but the timeline are tabs of one column.
     enum class Place : std::uint8_t {
         Left,
-        UpperRight, // but Left in Analyze, which has no height to spare
+        UpperRight,
         LowerRight,
-        RightOrLeft, // LowerRight, but Left in Analyze, so that it is seen together with the charts
-        Bottom,
+        RightOrLeft, // LowerRight, but Left beside a task, so that both are seen
+        Bottom,      // the timeline
     };
     enum class Scroll : std::uint8_t {
         Never,   // the view scrolls by itself

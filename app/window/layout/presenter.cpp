@@ -53,8 +53,9 @@ void Presenter::declareActions()
         .checkedIf([this] { return m_isOn; })
         .does([this] { toggle(); });
     const auto addTool = [this](ActionBuilder action, Ink::Tool tool) {
-        action.hiddenInMenus() // They are hidden in presenter mode.
-            .unless([this] { return m_isOn ? std::nullopt : std::optional(tr("Start presenter mode first.")); })
+        action
+            .unless(
+                [this] { return m_isOn ? std::nullopt : std::optional(tr("Start presenter mode first.")); })
             .checkedIf([this, tool] { return m_ink->tool() == tool; })
             .does([this, tool] { m_ink->setTool(m_ink->tool() == tool ? Ink::Tool::None : tool); });
     };

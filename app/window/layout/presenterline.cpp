@@ -59,7 +59,7 @@ PresenterLine::PresenterLine(const WindowContext& context)
         row->addWidget(label, label == m_notice ? 1 : 0);
     }
     using enum Stage::View;
-    for (const Stage::View view : {Cluster, Logs, Votes, Messages})
+    for (const Stage::View view : {Cluster, Logs, Votes, Messages, Charts})
         m_views << addButton(Stage::actionOf(view), Qt::ToolButtonTextOnly);
     row->addSpacing(12);
     addButton(QStringLiteral("view.pen"), Qt::ToolButtonIconOnly);

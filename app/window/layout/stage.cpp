@@ -3,7 +3,6 @@
 
 #include "app/window/common/actionbuilder.h"
 #include "app/window/document/comparison.h"
-#include "raftcore/scenario/scenario.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/logs/logsview.h"
 #include "ui/session/session.h"
@@ -13,6 +12,7 @@
 #include <QBoxLayout>
 #include <QCoreApplication>
 #include <QFocusEvent>
+#include <QSettings>
 #include <QTabBar>
 
 #include <algorithm>
@@ -23,10 +23,9 @@ namespace app {
 
 namespace {
 
-using raft::scenario::stageNames;
-
 struct StageView {
     Stage::View view;
+    const char* name;
     const char* panel;
     Qt::Key key;
     const char* title;
@@ -34,16 +33,23 @@ struct StageView {
 };
 
 constexpr std::array stageViews{
-    StageView{Stage::View::Cluster, "", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Cluster"),
+    StageView{Stage::View::Cluster, "cluster", "", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Cluster"),
               QT_TRANSLATE_NOOP("app::actions", "Shows the cluster in the middle of the window.")},
-    StageView{Stage::View::Logs, "logs", Qt::Key_5, QT_TRANSLATE_NOOP("app::actions", "Logs"),
+    StageView{Stage::View::Logs, "logs", "logs", Qt::Key_5, QT_TRANSLATE_NOOP("app::actions", "Logs"),
               QT_TRANSLATE_NOOP("app::actions", "Shows the logs in the middle of the window.")},
-    StageView{Stage::View::Votes, "votes", Qt::Key_6, QT_TRANSLATE_NOOP("app::actions", "Votes"),
+    StageView{Stage::View::Votes, "votes", "votes", Qt::Key_6, QT_TRANSLATE_NOOP("app::actions", "Votes"),
               QT_TRANSLATE_NOOP("app::actions", "Shows the votes in the middle of the window.")},
-    StageView{Stage::View::Messages, "spacetime", Qt::Key_7, QT_TRANSLATE_NOOP("app::actions", "Messages"),
+    StageView{Stage::View::Messages, "messages", "spacetime", Qt::Key_7,
+              QT_TRANSLATE_NOOP("app::actions", "Messages"),
               QT_TRANSLATE_NOOP("app::actions", "Shows the messages in the middle of the window.")},
+    StageView{Stage::View::Charts, "charts", "charts", Qt::Key_8, QT_TRANSLATE_NOOP("app::actions", "Charts"),
+              QT_TRANSLATE_NOOP("app::actions", "Shows the charts in the middle of the window.")},
 };
-static_assert(stageViews.size() == stageNames.size());
+
+bool hasPanel(Stage::View view)
+{
+    return view == Stage::View::Logs || view == Stage::View::Votes;
+}
 
 } // namespace
 
@@ -59,7 +65,7 @@ public:
 
     [[nodiscard]] bool isCovered() const
     {
-        return m_stage.m_shown == View::Messages && !m_stage.m_session.viewpoint().isEmpty();
+        return m_stage.showsWholeRun() && !m_stage.m_session.viewpoint().isEmpty();
     }
 
     void passFocusOn(Qt::FocusReason reason)
@@ -107,6 +113,10 @@ void Stage::setUp(const Views& views, const Comparison& comparison)
 {
     m_views = views;
     m_comparison = &comparison;
+    for (const View view : {View::Messages, View::Charts}) {
+        m_room->layout()->addWidget(widgetOf(view));
+        widgetOf(view)->hide();
+    }
     declareActions();
     retranslate();
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
@@ -121,9 +131,12 @@ void Stage::declareActions()
 {
     const ActionMenu menu(m_actions, "view/stage", QT_TRANSLATE_NOOP("app::actions", "Stage"));
     for (const StageView& each : stageViews) {
+        QList<QKeySequence> keys{Qt::ALT | each.key};
+        if (each.view == View::Messages)
+            keys << QKeySequence(Qt::CTRL | Qt::Key_T);
         menu.action(actionOf(each.view))
             .words(each.title, each.description)
-            .keys({QKeySequence(Qt::ALT | each.key)})
+            .keys(keys)
             .checkedIf([this, view = each.view] { return m_shown == view; })
             .unless([this] {
                 return m_comparison->isOn() ? std::optional(tr("Close the comparison first.")) : std::nullopt;
@@ -164,13 +177,14 @@ void Stage::resizeEvent(QResizeEvent* event)
 
 QString Stage::nameOf(View view)
 {
-    return QString::fromUtf8(stageNames.at(std::to_underlying(view)));
+    return QString::fromLatin1(stageViews.at(std::to_underlying(view)).name);
 }
 
 Stage::View Stage::named(const QString& name)
 {
-    const auto* found = std::ranges::find(stageNames, name.toStdString());
-    return found != stageNames.end() ? static_cast<View>(found - stageNames.begin()) : View::Cluster;
+    const auto* found = std::ranges::find_if(
+        stageViews, [&name](const StageView& each) { return name == QLatin1String(each.name); });
+    return found != stageViews.end() ? found->view : View::Cluster;
 }
 
 QString Stage::actionOf(View view)
@@ -178,19 +192,40 @@ QString Stage::actionOf(View view)
     return QStringLiteral("view.stage.") + nameOf(view);
 }
 
-QString Stage::panelOf(View view)
+Stage::View Stage::ofFormerPanels(const std::vector<std::string>& panels)
 {
-    return QString::fromLatin1(stageViews.at(std::to_underlying(view)).panel);
+    for (const View view : {View::Messages, View::Charts}) {
+        if (std::ranges::count(panels, stageViews.at(std::to_underlying(view)).panel) > 0)
+            return view;
+    }
+    return View::Cluster;
+}
+
+void Stage::takeKeysOfFormerPanels(QSettings& settings)
+{
+    for (const View view : {View::Messages, View::Charts}) {
+        const StageView& about = stageViews.at(std::to_underlying(view));
+        const QString former = QStringLiteral("shortcuts/view.dock.") + QLatin1String(about.panel);
+        if (const QString keys = settings.value(former).toString(); !keys.isEmpty()) {
+            settings.setValue(QStringLiteral("shortcuts/") + actionOf(view),
+                              QKeySequence::listToString({Qt::ALT | about.key, QKeySequence(keys)}));
+        }
+    }
 }
 
 Stage::View Stage::chosen() const
 {
-    return m_wanted ? m_chosenInLesson.value_or(*m_wanted) : m_own;
+    return m_wanted ? m_chosenInLesson.value_or(*m_wanted) : m_own.at(std::to_underlying(m_workspace));
 }
 
 bool Stage::holds(const QString& panel) const
 {
-    return m_shown != View::Cluster && panel == panelOf(m_shown);
+    return hasPanel(m_shown) && panel == QLatin1String(stageViews.at(std::to_underlying(m_shown)).panel);
+}
+
+bool Stage::showsWholeRun() const
+{
+    return m_shown == View::Messages || m_shown == View::Charts;
 }
 
 QWidget& Stage::room() const
@@ -208,7 +243,13 @@ void Stage::choose(View view)
     if (m_wanted)
         m_chosenInLesson = view;
     else
-        m_own = view;
+        m_own.at(std::to_underlying(m_workspace)) = view;
+    follow();
+}
+
+void Stage::setWorkspace(Workspace workspace)
+{
+    m_workspace = workspace;
     follow();
 }
 
@@ -242,36 +283,32 @@ void Stage::follow()
 QWidget* Stage::widgetOf(View view) const
 {
     const std::array<QWidget*, stageViews.size()> widgets{m_views.picture, m_views.logs, m_views.votes,
-                                                          m_views.messages};
+                                                          m_views.messages, m_views.charts};
     return widgets.at(std::to_underlying(view));
 }
 
 void Stage::moveViews(View from, View to)
 {
-    Q_ASSERT((from == View::Cluster) == (m_home == nullptr));
+    Q_ASSERT(hasPanel(from) == (m_home != nullptr));
     if (from == View::Messages)
         m_views.messages->lendBar(nullptr);
-    if (from != View::Cluster) {
+    if (hasPanel(from)) {
         auto* panel = qobject_cast<QBoxLayout*>(std::exchange(m_home, nullptr)->layout());
         panel->insertWidget(0, widgetOf(from), 1);
-        widgetOf(from)->show();
     }
+    widgetOf(from)->setVisible(hasPanel(from));
     m_views.logs->setMagnified(to == View::Logs);
     m_views.votes->setMagnified(to == View::Votes);
     // Focus that is given to the hidden picture goes to the view on the stage.
     m_views.picture->setFocusProxy(to == View::Cluster ? nullptr : m_room);
-    if (to == View::Cluster) {
-        m_room->hide();
-        m_views.picture->show();
-        return;
+    if (hasPanel(to)) {
+        m_home = widgetOf(to)->parentWidget();
+        m_room->layout()->addWidget(widgetOf(to));
     }
-    m_views.picture->hide();
-    m_home = widgetOf(to)->parentWidget();
-    m_room->layout()->addWidget(widgetOf(to));
     if (to == View::Messages)
         m_views.messages->lendBar(qobject_cast<QBoxLayout*>(m_tools->layout()));
+    m_room->setHidden(to == View::Cluster);
     widgetOf(to)->show();
-    m_room->show();
 }
 
 // The buttons of Messages tell of the whole cluster too, but lie outside its cover.

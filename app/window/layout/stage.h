@@ -3,8 +3,10 @@
 
 #include <QWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include <array>
 #include <optional>
 
+class QSettings;
 class QTabBar;
 
 namespace ui {
@@ -18,24 +20,26 @@ class VotesView;
 namespace app {
 
 class Comparison;
+enum class Workspace : std::uint8_t;
 
-// Decides which view is in the middle of the window, and moves it there from its panel and back. The widget itself
+// Decides which view is in the middle of the window, and moves Logs or Votes there from its panel. The widget itself
 // is the row of tabs above that view. Workspaces hides the panels that give way to it.
 //
 // A comparison always shows its two pictures. Otherwise a lesson decides, unless the user has chosen since it last did.
-// Without a lesson, the user's own view is shown.
+// Without a lesson, the user's own view of the workspace is shown.
 class Stage : public QWidget {
     Q_OBJECT
 
 public:
-    enum class View : std::uint8_t { Cluster, Logs, Votes, Messages }; // as in raft::scenario::stageNames
+    enum class View : std::uint8_t { Cluster, Logs, Votes, Messages, Charts };
 
-    // Each of the last three is the only widget in the layout of its parent, which stays behind in the panel.
+    // Logs and Votes are each the first widget in the layout of their parent, which stays behind in the panel.
     struct Views {
         QWidget* picture = nullptr;
         ui::LogsView* logs = nullptr;
         ui::VotesView* votes = nullptr;
         ui::SpaceTimePanel* messages = nullptr;
+        QWidget* charts = nullptr;
     };
 
     Stage(const ui::Session& session, ui::ActionRegistry& actions, QWidget* parent);
@@ -44,15 +48,22 @@ public:
     [[nodiscard]] static QString nameOf(View view);       // in lessons, saved runs and links
     [[nodiscard]] static View named(const QString& name); // the cluster, if the name is unknown
     [[nodiscard]] static QString actionOf(View view);     // the id of the action that chooses it
-    [[nodiscard]] static QString panelOf(View view);      // its id; empty for the cluster
+
+    // Up to release 0.9, Messages and Charts were panels, so lessons and settings may name them as such.
+    [[nodiscard]] static View ofFormerPanels(
+        const std::vector<std::string>& panels); // the cluster, if there is none
+    static void takeKeysOfFormerPanels(QSettings& settings);
 
     [[nodiscard]] View shown() const { return m_shown; }
     [[nodiscard]] View chosen() const;                    // It differs from shown() only during a comparison.
     [[nodiscard]] bool holds(const QString& panel) const; // whether that panel's view is on the stage
-    [[nodiscard]] QWidget& room() const;                  // takes the picture's place for the other views
-    [[nodiscard]] QWidget& middle() const;                // the picture or the room, whichever is shown
+    [[nodiscard]] bool showsWholeRun()
+        const;                           // Messages and Charts have a time axis, and know more than any node.
+    [[nodiscard]] QWidget& room() const; // takes the picture's place for the other views
+    [[nodiscard]] QWidget& middle() const; // the picture or the room, whichever is shown
 
     void choose(View view);
+    void setWorkspace(Workspace workspace);
     void setWanted(std::optional<View> view); // by a lesson; each call ends the user's choice in it
 
 Q_SIGNALS:
@@ -80,7 +91,8 @@ private:
     QWidget* m_tools; // holds the buttons of Messages
     Room* m_room;
     QWidget* m_home = nullptr; // in the panel of the view that is in the room
-    View m_own = View::Cluster;
+    Workspace m_workspace{};
+    std::array<View, 3> m_own{View::Cluster, View::Cluster, View::Charts}; // by workspace
     std::optional<View> m_wanted;
     std::optional<View> m_chosenInLesson;
     View m_shown = View::Cluster;

@@ -5,6 +5,7 @@
 #include "app/window/common/tr.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/panels.h"
+#include "app/window/layout/stage.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/faults/linkmatrix.h"
@@ -49,7 +50,7 @@ protected:
     {
         using enum QEvent::Type;
         if (const QEvent::Type type = event->type(); type == Move || type == Resize || type == ShowToParent
-            || type == HideToParent || type == LanguageChange || type == ParentChange)
+            || type == HideToParent || type == LanguageChange)
             follow();
         return false;
     }
@@ -57,8 +58,6 @@ protected:
 private:
     void follow()
     {
-        if (parentWidget() != m_covered.parentWidget()) // It has taken the stage, or left it.
-            setParent(m_covered.parentWidget());
         const raft::NodeId node = m_session.viewpoint();
         m_covered.setEnabled(node.isEmpty()); // The keyboard must not reach it either.
         setText(node.isEmpty() ? QString() : QString(ui::scene::aboutCover(node)));
@@ -73,7 +72,7 @@ private:
 
 } // namespace
 
-ViewpointController::ViewpointController(const WindowContext& context, QWidget& messages, QObject* parent)
+ViewpointController::ViewpointController(const WindowContext& context, QObject* parent)
     : QObject(parent)
     , m_context(context)
 {
@@ -83,10 +82,12 @@ ViewpointController::ViewpointController(const WindowContext& context, QWidget& 
         constexpr std::array<std::string_view, 8> open{"logs", "votes",  "legend", "task",
                                                        "time", "faults", "rules",  "tuning"};
         const bool staysOpen = std::ranges::count(open, panel.spec.id) > 0;
-        QWidget* view = panel.dock->isAncestorOf(&messages) ? &messages : panel.dock->widget();
-        if (QWidget* covered = staysOpen ? panel.spec.footer : view)
+        if (QWidget* covered = staysOpen ? panel.spec.footer : panel.dock->widget())
             new ViewpointCover(session, *covered);
     }
+    // So far, the stage's room holds only the views that have no panel.
+    for (QWidget* view : context.stage.room().findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+        new ViewpointCover(session, *view);
     new ViewpointCover(session, context.comparison);
     new ViewpointCover(session, *context.window.findChild<QWidget*>(QStringLiteral("firstSteps")));
     new ViewpointCover(session, *context.panels.dock("faults")->findChild<ui::LinkMatrix*>());
@@ -95,7 +96,6 @@ ViewpointController::ViewpointController(const WindowContext& context, QWidget& 
         .words(QT_TRANSLATE_NOOP("app::actions", "Show the truth while held"),
                QT_TRANSLATE_NOOP("app::actions", "While you see as a node, shows the whole cluster."))
         .keys({QKeySequence(Qt::Key_F3)})
-        .hiddenInMenus()
         .hiddenInPalette()
         .unless([&session] {
             return session.hasChosenViewpoint() ? std::nullopt

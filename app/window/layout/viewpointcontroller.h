@@ -11,7 +11,7 @@ namespace app {
 // lead to the truth: Esc, and the one that is held.
 class ViewpointController : public QObject {
 public:
-    ViewpointController(const WindowContext& context, QWidget& messages, QObject* parent);
+    ViewpointController(const WindowContext& context, QObject* parent);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

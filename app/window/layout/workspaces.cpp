@@ -17,6 +17,7 @@
 
 #include <QCoreApplication>
 #include <QMouseEvent>
+#include <QScopedValueRollback>
 #include <QSettings>
 #include <QStatusBar>
 #include <QStringEncoder>
@@ -33,7 +34,7 @@ constexpr QLatin1String workspaceSetting("window/workspace");
 constexpr QLatin1String currentLayoutSetting("window/state");
 constexpr QLatin1String layoutSettings("window/layouts/");
 constexpr QLatin1String resizedSettings("window/resized/"); // missing for a layout of release 0.4 or earlier
-constexpr QLatin1String earlierFaultsSetting("window/earlierFaults"); // missing up to release 0.9
+constexpr QLatin1String earlierSettings("window/earlier/"); // missing up to release 0.9
 
 QString idOf(Workspace workspace)
 {
@@ -108,7 +109,7 @@ void Workspaces::declareWorkspaces()
     add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
         QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
     add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
-        QT_TRANSLATE_NOOP("app::actions", "Shows the messages, charts and the clients' history."));
+        QT_TRANSLATE_NOOP("app::actions", "Shows the charts, beside the events and the clients' history."));
 }
 
 void Workspaces::declareToggles()
@@ -228,7 +229,7 @@ void Workspaces::followMode()
 
 void Workspaces::followStage()
 {
-    if (m_mode != Mode::Usual)
+    if (m_mode != Mode::Usual || m_isArranging)
         return;
     m_sideView.setOn(false);
     showDisplaced();
@@ -311,10 +312,10 @@ void Workspaces::writeSettings()
 {
     QSettings settings;
     settings.setValue(workspaceSetting, idOf(m_workspace));
-    settings.setValue(earlierFaultsSetting, m_isFaultsEarlier);
     settings.setValue(currentLayoutSetting, m_layouts[m_workspace].state);
     for (const auto& [workspace, layout] : m_layouts) {
         settings.setValue(layoutSettings + idOf(workspace), layout.state);
+        settings.setValue(earlierSettings + idOf(workspace), layout.isEarlier);
         if (layout.resized)
             settings.setValue(resizedSettings + idOf(workspace), layout.resized->toInt());
     }
@@ -322,7 +323,8 @@ void Workspaces::writeSettings()
 
 void Workspaces::restore()
 {
-    const QSettings settings;
+    QSettings settings;
+    Stage::takeKeysOfFormerPanels(settings);
     // A layout that names no workspace grew out of one like Faults.
     m_workspace = settings.contains(currentLayoutSetting) ? Workspace::Faults : Workspace::Learn;
     for (const Workspace workspace : {Workspace::Learn, Workspace::Faults, Workspace::Analyze}) {
@@ -331,10 +333,10 @@ void Workspaces::restore()
         const QVariant resized = settings.value(resizedSettings + idOf(workspace));
         m_layouts[workspace] = {settings.value(layoutSettings + idOf(workspace)).toByteArray(),
                                 resized.isValid() ? std::optional(Qt::Orientations::fromInt(resized.toUInt()))
-                                                  : std::nullopt};
+                                                  : std::nullopt,
+                                settings.value(earlierSettings + idOf(workspace), true).toBool()};
     }
     m_layouts[m_workspace].state = settings.value(currentLayoutSetting).toByteArray();
-    m_isFaultsEarlier = settings.value(earlierFaultsSetting, true).toBool();
     arrange();
 }
 
@@ -353,6 +355,11 @@ void Workspaces::arrange()
     const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
     m_sideView.setOn(false);
     m_displaced.clear();
+    {
+        const QScopedValueRollback arranging(m_isArranging,
+                                             true); // The panels give way to the view further down.
+        m_context.stage.setWorkspace(shownWorkspace());
+    }
     // A panel that is hidden with the focus in it would scroll to its next field.
     m_context.stage.middle().setFocus();
     updateBars();
@@ -416,6 +423,11 @@ void Workspaces::apply(const Layout& layout)
     }
     addNewerPanel(layout, "costs", "events");
     addNewerPanel(layout, "votes", "logs");
+    if (layout.isEarlier
+        && shownWorkspace() == Workspace::Analyze) { // The timeline would get the charts' height.
+        QDockWidget* time = m_context.panels.dock("time");
+        m_window.resizeDocks({time}, {time->widget()->sizeHint().height()}, Qt::Vertical);
+    }
 }
 
 // A layout of an earlier release does not name the panel, which then becomes a tab behind another one.
@@ -480,17 +492,8 @@ void Workspaces::updateTimeline()
         : isNamed || (m_wanted.timeline == Always && !m_isTouring);
     const bool isShown =
         isWanted || m_needsTimeline || shownWorkspace() == Workspace::Analyze || m_mode == Mode::Presenting;
-    // The diagram and the charts show the leaders too, and need the height.
-    const auto isAbove = [this](const char* id) {
-        QDockWidget* dock = m_context.panels.dock(id);
-        return !dock->isHidden() && !dock->isFloating()
-            && m_window.dockWidgetArea(dock) == Qt::BottomDockWidgetArea;
-    };
     m_timeline.setVisible(isShown);
-    const bool hasDiagram = isAbove("spacetime") || isAbove("charts");
-    m_timeline.setRowsShown(m_mode == Mode::Comparing
-                            || (!hasDiagram && !m_context.stage.holds(QStringLiteral("spacetime"))));
-    m_context.headline.setBrief(hasDiagram);
+    m_timeline.setRowsShown(!m_context.stage.showsWholeRun()); // That view shows the leaders too.
     m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }
 
@@ -499,17 +502,19 @@ void Workspaces::fit()
     if (m_mode != Mode::Presenting && m_window.size() == m_sizeAfterPresenting)
         return arrange();
     updateBars();
-    const bool limitsLesson = m_mode != Mode::Presenting && shownWorkspace() != Workspace::Analyze;
-    m_lesson.setMostHeight(limitsLesson ? m_default.roomForLesson() : 0);
+    m_lesson.setMostHeight(m_mode != Mode::Presenting ? m_default.roomForLesson() : 0);
     updateTimeline();
     if (m_presenter.isOn() || m_beforeDrag)
         return;
-    m_default.fit(shownWorkspace(), (Qt::Horizontal | Qt::Vertical) & ~m_resized, m_isFaultsEarlier);
-    // Once the controls have joined the logs, only the user can have moved them back.
+    bool& isEarlier = m_layouts[shownWorkspace()].isEarlier;
+    m_default.fit(shownWorkspace(), (Qt::Horizontal | Qt::Vertical) & ~m_resized, isEarlier);
+    // Once the left column has joined the right one, only the user can have moved it back.
+    // A layout with dragged sizes stays as it is.
     const Panels& panels = m_context.panels;
-    if (shownWorkspace() == Workspace::Faults
-        && m_window.tabifiedDockWidgets(panels.dock("logs")).contains(panels.dock("faults")))
-        m_isFaultsEarlier = false;
+    if (m_resized != Qt::Orientations()
+        || m_window.tabifiedDockWidgets(panels.dock("logs"))
+               .contains(panels.dock(shownWorkspace() == Workspace::Faults ? "faults" : "events")))
+        isEarlier = false;
 }
 
 QList<QSize> Workspaces::panelSizes() const

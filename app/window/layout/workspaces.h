@@ -56,7 +56,8 @@ private:
     struct Layout {
         QByteArray state; // as QMainWindow saves it; empty for the default
         std::optional<Qt::Orientations>
-            resized; // by the user; unknown for a layout of release 0.4 or earlier
+            resized;            // by the user; unknown for a layout of release 0.4 or earlier
+        bool isEarlier = false; // It was saved by release 0.9 or earlier, and is still in use.
     };
     // A panel that is open in the layout, but hidden for the view on the stage.
     struct Displaced {
@@ -106,7 +107,7 @@ private:
     Qt::Orientations m_resized;  // by the user
     std::optional<QList<QSize>> m_beforeDrag; // while a separator is dragged
     bool m_needsTimeline = false;             // The user has opened it during this activity.
-    bool m_isFaultsEarlier = false; // Its layout was saved by release 0.9 or earlier, and is still in use.
+    bool m_isArranging = false;
     bool m_isTouring = false;
     bool m_isAsking = false;
     bool m_lessonLeads = false, m_isToolbarWithheld = false;

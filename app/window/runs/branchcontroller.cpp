@@ -2,6 +2,7 @@
 #include "app/window/runs/branchcontroller.h"
 
 #include "app/window/common/filedialogs.h"
+#include "app/window/common/tr.h"
 #include "app/window/document/comparison.h"
 #include "app/window/document/document.h"
 #include "app/window/document/undo.h"
@@ -226,14 +227,20 @@ void BranchController::renameBranch(BranchId id)
     rename(name);
 }
 
+std::optional<QString> BranchController::noRemoval(BranchId id) const
+{
+    if (m_keeper.branches().size() < 2)
+        return Tr::tr("There is only one branch. Fork the run first.");
+    if (m_lessons->isDraft(id))
+        return tr("Your lesson is made from this branch. Show another branch, or close the editor first.");
+    return std::nullopt;
+}
+
 void BranchController::removeBranch(BranchId id)
 {
     const auto* branch = m_keeper.branches().find(id);
-    if (!branch || m_keeper.branches().size() < 2)
+    if (branch == nullptr || noRemoval(id))
         return;
-    if (m_lessons->isDraft(id))
-        return m_context.warn(
-            tr("Your lesson is made from this branch. Show another branch, or close the editor first."));
     const QString question = m_keeper.isLive(id)
         ? tr("Delete the branch “%1”? This also closes the live cluster.").arg(branch->name)
         : tr("Delete the branch “%1”?").arg(branch->name);
@@ -255,7 +262,10 @@ void BranchController::showBranchMenu(BranchId id, QPoint global)
         menu->addSeparator();
     }
     menu->addAction(tr("Rename…"), this, [this, id] { renameBranch(id); });
-    menu->addAction(tr("Delete…"), this, [this, id] { removeBranch(id); });
+    QAction* remove = menu->addAction(tr("Delete…"), this, [this, id] { removeBranch(id); });
+    remove->setEnabled(!noRemoval(id));
+    remove->setToolTip(noRemoval(id).value_or(QString()));
+    menu->setToolTipsVisible(!remove->isEnabled());
     menu->popup(global);
 }
 

@@ -32,6 +32,7 @@ public:
     void goToBranch(BranchId id);
     void stepBranch(int by);
     void renameBranch(BranchId id);
+    [[nodiscard]] std::optional<QString> noRemoval(BranchId id) const;
     void removeBranch(BranchId id);
     void showBranchMenu(BranchId id, QPoint global);
 

@@ -65,7 +65,7 @@ void ExperimentController::declareActions()
             if (m_dialog->isOfIncident() && !whyNotAsk() && m_own.trace.lock() == m_context.session.trace())
                 askAbout(outageInQuestion()); // There may be a newer one.
         });
-    ActionBuilder(m_context.actions, QStringLiteral("run/back"), "time.luck", "dice")
+    ActionBuilder(m_context.actions, QStringLiteral("run"), "time.luck", "dice")
         .words(QT_TRANSLATE_NOOP("app::actions", "Was that luck?"),
                QT_TRANSLATE_NOOP("app::actions",
                                  "Repeats the incident behind an outage a thousand times, and compares other "
@@ -73,7 +73,7 @@ void ExperimentController::declareActions()
         .keys({QKeySequence(Qt::ALT | Qt::Key_Z)})
         .unless([this] { return isVisiting() ? std::nullopt : whyNotAsk(); })
         .does([this] { isVisiting() ? returnToResults() : askAbout(outageInQuestion()); });
-    ActionBuilder(m_context.actions, QStringLiteral("run/back"), "cluster.sweep", "activity")
+    ActionBuilder(m_context.actions, QStringLiteral("run"), "cluster.sweep", "activity")
         .words(QT_TRANSLATE_NOOP("app::actions", "How much can it take?"),
                QT_TRANSLATE_NOOP("app::actions",
                                  "Varies the strength of a fault on your cluster, and finds where requests "

@@ -42,18 +42,8 @@ std::unique_ptr<ui::exports::FrameSink> sinkFor(FilmOptions::Format format)
 
 Exporter::~Exporter() = default;
 
-// One after another: a new one would end that which is under way.
-bool Exporter::mayBegin()
-{
-    if (isBusy())
-        Q_EMIT failed(tr("Another export is running"), tr("Wait until it is done, or cancel it."));
-    return !isBusy();
-}
-
 void Exporter::exportFilm()
 {
-    if (!mayBegin())
-        return;
     QSettings settings;
     Footage footage = m_lessons ? m_lessons->footage() : Footage{m_session.trace(), m_session.liveEdge()};
     footage.script.seeAs = m_session.viewpoint();

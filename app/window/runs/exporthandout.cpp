@@ -82,8 +82,6 @@ bool Exporter::hasHandout() const
 
 void Exporter::exportHandout()
 {
-    if (!mayBegin())
-        return;
     // All is taken before the dialogs open, because the run may go on or be replaced behind them.
     const ScenarioPlayer* player = lessonToHandOut(m_lessons);
     const ToldLesson lesson = player != nullptr ? ToldLesson::of(*player) : ToldLesson();

@@ -101,8 +101,8 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
     const auto first = [this] { return packet() ? raft::cluster::toArriveFirst(m_session.state(), packet()->id) : std::vector<Command>(); };
     const auto last = [this] { return packet() ? raft::cluster::toArriveLast(m_session.state(), packet()->id) : std::vector<Command>(); };
     menu.action("packets.first", "chevron-up")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver first on its link"), QT_TRANSLATE_NOOP("app::actions", "The other packets on the link wait for this one."))
-        .separated()
+        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver first on its link"),
+               QT_TRANSLATE_NOOP("app::actions", "The other packets on the link wait for this one."))
         .unless(unlessSome(first, no(What::Reorder)))
         .does([this, first] { m_session.submitAll(first()); });
     menu.action("packets.last", "chevron-down")
@@ -120,7 +120,6 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
     menu.action("packets.manual", "player-pause")
         .words(QT_TRANSLATE_NOOP("app::actions", "Manual delivery"), QT_TRANSLATE_NOOP("app::actions", "Holds every packet until you deliver it."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_M)})
-        .separated()
         .unless(needsSupport(m_session, ui::manualMode(true)))
         .checkedIf([this] { return ui::isManual(m_session.state()); })
         .does([this] {

@@ -242,8 +242,6 @@ void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,
 
 void RunController::saveCluster()
 {
-    if (m_saving.isBusy())
-        return m_context.say(tr("The cluster is already being saved."));
     const auto cluster = m_keeper.liveCluster();
     const QString path = askNewFolder(&m_context.window, tr("Save cluster to a new directory"));
     if (!cluster || path.isEmpty())

@@ -37,6 +37,12 @@ namespace {
 
 constexpr QLatin1String studentSetting("lessons/student");
 
+QString wordsOfStart(raft::Time start)
+{
+    return ExercisePlayer::tr("The exercise starts at %1. Move the playhead past that point first.")
+        .arg(ui::text::clock(start));
+}
+
 } // namespace
 
 ExercisePlayer::ExercisePlayer(const WindowContext& context, ui::scenarios::StoryPanel& bar, QObject* parent)
@@ -386,93 +392,13 @@ void ExercisePlayer::retranslate()
     Q_EMIT commandsChanged();
 }
 
-QString ExercisePlayer::problem() const
-{
-    if (!isShown())
-        return tr("This run is not part of the exercise. Return to your own branch, or start over.");
-    if (!m_rejection.isEmpty())
-        return tr("This submission does not solve the exercise (%1).").arg(m_rejection);
-    if (m_status.isSolved && m_grade->verdict != raft::course::Verdict::Solved)
-        return tr("The goal holds, but this run does not count: %1")
-            .arg(QString::fromStdString(m_grade->reason));
-    const auto end = m_status.isSolved ? std::nullopt : deadEnd();
-    return end ? QString(raft::course::wordsOf(*end, m_goalWords, m_status.moves)) : QString();
-}
-
-void ExercisePlayer::showStatus()
-{
-    const raft::scenario::Scenario& scenario = m_assignment->scenario;
-    const QString wrong = problem();
-    const bool isSolved = m_status.isSolved && wrong.isEmpty();
-    const QString ofSolution = tr("This is the solution. Space plays and pauses it.");
-
-    ExercisePanel::Status status{
-        m_challenge->isOn() ? QString() : translated(scenario.about), m_status.parts, {}};
-    const auto& moments = m_assignment->moments;
-    const auto moment = std::find_if(moments.rbegin(), moments.rend(), [this](const auto& each) {
-        return each.n <= m_context.session.state().n && !each.caption.empty();
-    });
-    if (moment != moments.rend())
-        status.task = (translated(moment->caption) + QLatin1Char(' ') + status.task).trimmed();
-    if (m_challenge->isOn()) {
-        QStringList goal;
-        for (const std::string& part : m_goalWords)
-            goal << QString::fromStdString(part);
-        const bool offersSolution = m_purpose == Purpose::Solution && m_status.moves == 0;
-        const QString news = offersSolution ? ofSolution : m_challenge->message();
-        m_bar->setWords({title(), translated(scenario.about), goal.join(QStringLiteral(" · ")),
-                         wrong.isEmpty() ? news : wrong, translated(scenario.moral), isSolved});
-    } else if (!wrong.isEmpty()) {
-        status.message = wrong;
-        status.kind = "fault";
-    } else if (isSolved) {
-        status.message = tr("Solved at %1. %2", "an instant, the takeaway")
-                             .arg(ui::text::clock(m_status.at), translated(scenario.moral));
-        status.kind = "good";
-    } else {
-        status.message = m_purpose == Purpose::Solution
-            ? ofSolution
-            : tr("Space runs and pauses the cluster. The toolbar has the commands that you may use.");
-    }
-    m_panel->setStatus(status);
-    showControls(isSolved);
-}
-
-QString ExercisePlayer::title() const
-{
-    const QString own = translated(m_assignment->scenario.title);
-    return m_assignment->student.empty()
-        ? own
-        : tr("%1 · %2", "an exercise, a student").arg(own, ui::text::plain(m_assignment->student, 60));
-}
-
-// A challenge has its title, its place and the way to its neighbors in the lesson's bar.
-void ExercisePlayer::showControls(bool isSolved)
-{
-    const raft::scenario::Exercise& exercise = m_assignment->exercise();
-    const bool hasBar = m_challenge->isOn();
-    const std::uint64_t left = exercise.moves - std::min(exercise.moves, m_status.moves);
-    const QString moves = exercise.moves == 0 || exercise.par != 0
-        ? QString(raft::harm::wordsOfScore(m_status.moves, m_isOnPath ? 0 : exercise.par))
-        : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves);
-    const QString stored = hasBar ? QString() : m_place;
-    const QString place = m_isUnstored ? tr("Not saved") : stored;
-    const QString note = place.isEmpty() ? moves : moves + QStringLiteral(" · ") + place;
-    hasBar ? m_panel->setTitle(note, {}) : m_panel->setTitle(title(), note);
-    m_undo->setEnabled(m_status.moves > 0);
-    m_previous->setVisible(m_isOnPath && !hasBar);
-    m_edit->setVisible(m_purpose == Purpose::Preview);
-    m_handIn->setVisible(m_purpose != Purpose::Preview);
-    m_next->setVisible(!hasBar && m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);
-    if (isSolved != (m_next->property("kind").toString() == u"filled"))
-        ui::setKind(m_next, isSolved ? "filled" : "");
-}
-
 // ------------------------------------------------------------ moves
 
 QString ExercisePlayer::whyForbidden(const raft::cluster::Command& command) const
 {
-    return whyForbidden(command, m_status);
+    return isShown() && m_context.session.playhead() < m_assignment->startTime
+        ? wordsOfStart(m_assignment->startTime)
+        : whyForbidden(command, m_status);
 }
 
 QString ExercisePlayer::whyForbidden(const raft::cluster::Command& command, const GoalStatus& status) const
@@ -497,8 +423,7 @@ bool ExercisePlayer::rejects(const std::vector<raft::cluster::Command>& commands
     const ui::Session& session = m_context.session;
     const std::uint64_t n = session.isFollowing() ? session.trace()->size() : session.state().n;
     if (n < m_assignment->startEvent || session.playhead() < m_assignment->startTime) {
-        m_context.warn(tr("The exercise starts at %1. Move the playhead past that point first.")
-                           .arg(ui::text::clock(m_assignment->startTime)));
+        m_context.warn(wordsOfStart(m_assignment->startTime));
         return true;
     }
     GoalStatus status = m_tracker->statusAt(*session.trace(), n);

@@ -96,7 +96,6 @@ void LessonController::declareAuthoringActions()
             QT_TRANSLATE_NOOP("app::actions", "New lesson"),
             QT_TRANSLATE_NOOP("app::actions",
                               "Starts five nodes in the Lab and opens the editor for lessons and exercises."))
-        .separated()
         .does([this] { editNew(); });
     action("lessons", "cluster.saveScenario", "book")
         .words(QT_TRANSLATE_NOOP("app::actions", "New lesson from this run"),
@@ -106,6 +105,8 @@ void LessonController::declareAuthoringActions()
         .unless([this]() -> std::optional<QString> {
             if (m_editor->isOn())
                 return tr("Close the lesson editor first.");
+            if (!m_context.session.header().knows(raft::trace::Known::Inputs))
+                return tr("Another program's run cannot become a lesson.");
             return m_context.session.isOpen()
                 ? std::nullopt
                 : std::optional(tr("There is no run yet. Start a cluster or open a recording."));
@@ -133,7 +134,6 @@ void LessonController::declareAuthoringActions()
                QT_TRANSLATE_NOOP("app::actions",
                                  "Saves the current lesson as one file that plays in a browser."))
         .unless(needsLesson)
-        .separated()
         .does([this] { exportPage(false); });
     action("cluster/exports", "lessons.exportCourse", "world")
         .words(

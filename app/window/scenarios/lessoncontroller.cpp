@@ -23,7 +23,6 @@
 #include "app/window/scenarios/syllabus.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/scenario/harm/game.h"
-#include "raftcore/scenario/library.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
@@ -59,8 +58,7 @@ LessonController::LessonController(const WindowContext& context)
 {
     connectProgress();
     connectScore();
-    connect(&bar(), &ui::scenarios::StoryPanel::nextWanted, this,
-            [this] { m_exercise->isOn() ? m_exercise->challengeBar().next() : m_lesson->next(); });
+    connect(&bar(), &ui::scenarios::StoryPanel::nextWanted, this, &LessonController::nextInBar);
     connect(&bar(), &ui::scenarios::StoryPanel::previousWanted, this, &LessonController::previous);
     connect(&m_exercise->challengeBar(), &ChallengeBar::begun, this,
             [this] { m_lesson->setLead(LessonPlayer::Lead::Lesson); });
@@ -146,72 +144,6 @@ LessonController::~LessonController()
     const QSignalBlocker blocker(m_context.session);
     m_context.session.setCommandPolicy({});
     delete m_presenter;
-}
-
-void LessonController::connectProgress()
-{
-    const auto complete = [this] {
-        if (isTellingAttempt() && !m_lesson->teller().story().passed)
-            m_context.panels.show(QStringLiteral("why"));
-        else if (isOfCourse() && !isRefuting() && (isPresenting() || neighborVariant(1).isEmpty()))
-            m_syllabus->completeCurrent();
-    };
-    connect(m_lesson, &LessonPlayer::completed, this, complete);
-    connect(m_exercise, &ExercisePlayer::completed, this, complete);
-    connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
-        if (isOfCourse())
-            m_syllabus->enter(*playing());
-        if (isAtSelfPacedStop())
-            m_lesson->teller().makeSelfPaced();
-    });
-    connect(m_lesson, &LessonPlayer::reached, this, [this](int caption) {
-        if (!isOfCourse() || isRefuting())
-            return;
-        m_syllabus->noteCaption(QString::fromStdString(m_lesson->teller().player()->variant()), caption);
-        m_lesson->panel().setPlace(m_syllabus->standing());
-    });
-    connect(m_lesson, &LessonPlayer::answered, this, [this](bool isRight) {
-        if (isOfCourse() && !isPresenting())
-            m_syllabus->noteAnswer(isRight, m_lesson->lessonToReview());
-    });
-    connect(&bar(), &ui::scenarios::StoryPanel::checked, this, [this](const ui::scenarios::Picks& picks) {
-        const StoryTeller& teller = m_lesson->teller();
-        if (!teller.isOn() || !isOfCourse() || isRefuting() || isPresenting())
-            return;
-        const int caption = teller.position().caption;
-        if (picks == teller.story().captions.at(static_cast<std::size_t>(caption)).question->right)
-            m_syllabus->noteSolved(caption);
-    });
-}
-
-void LessonController::connectScore()
-{
-    using ui::scenarios::ScoreCard;
-    connect(m_lesson, &LessonPlayer::answered, this, [this](bool isRight) {
-        if (!isOfCourse() || isPresenting() || m_lesson->lessonToReview().isEmpty())
-            return;
-        firsttries::note(*playing(), m_lesson->moment()->step, isRight);
-        showScore();
-    });
-    connect(&m_lesson->scoreCard(), &ScoreCard::reviewWanted, this, [this](const QString& id) {
-        if (const auto lesson = raft::scenario::find(id.toStdString())) {
-            m_syllabus->begin({.lesson = id, .isOnPath = true, .returnsTo = Syllabus::idOf(*playing())});
-            play(freshly(*lesson), {}, Entry::AtStart);
-        }
-    });
-    connect(&m_lesson->scoreCard(), &ScoreCard::retakeWanted, this, [this] {
-        firsttries::forget(*playing());
-        openInCourse(Syllabus::idOf(*playing()), {}, m_syllabus->current().isOnPath);
-    });
-}
-
-// A class answers together, so a presenter has no score.
-void LessonController::showScore()
-{
-    const raft::scenario::ScenarioPlayer* player = lessonPlayer();
-    m_lesson->setScore(player != nullptr && isOfCourse() && !isPresenting() && !isRefuting()
-                           ? firsttries::scoreOf(player->scenario(), player->variant(), *m_syllabus)
-                           : ui::scenarios::Score());
 }
 
 void LessonController::makePresenter()
@@ -335,7 +267,6 @@ void LessonController::declarePlayingActions()
                 ? std::optional(tr("Solve the challenge, or click Skip."))
                 : std::nullopt;
         })
-        .separated()
         .does([this] { next(); });
     menu.action("scenario.previous", "player-skip-back")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous caption"),
@@ -482,10 +413,11 @@ bool LessonController::isAsking() const
 
 void LessonController::next()
 {
-    if (m_quiz->isShown())
-        m_quiz->next();
-    else
-        m_exercise->isOn() ? m_exercise->challengeBar().next() : m_lesson->next();
+    m_quiz->isShown() ? m_quiz->next() : nextInBar();
+}
+void LessonController::nextInBar()
+{
+    m_exercise->isOn() ? m_exercise->challengeBar().next() : m_lesson->next();
 }
 void LessonController::previous()
 {
@@ -664,7 +596,8 @@ void LessonController::arrangePresenter()
         QDockWidget* dock = m_context.panels.dock(showsVotes       ? QStringLiteral("votes")
                                                       : isSideView ? QStringLiteral("logs")
                                                                    : id);
-        if ((!isSideView || showsVotes || !m_logs.isEmpty()) && std::ranges::count(wanted, dock) == 0)
+        if (dock != nullptr && (!isSideView || showsVotes || !m_logs.isEmpty())
+            && std::ranges::count(wanted, dock) == 0)
             wanted.push_back(dock);
     }
     m_presenter->setPanels(wanted);

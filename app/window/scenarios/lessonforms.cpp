@@ -3,10 +3,12 @@
 
 #include "app/window/common/windowcontext.h"
 #include "app/window/layout/panels.h"
+#include "app/window/layout/stage.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/teaching/course/authoring.h"
+#include "ui/actions/actionregistry.h"
 #include "ui/dialogs/formarea.h"
 #include "ui/dialogs/spokendialog.h"
 #include "ui/scenarios/lessonbar.h"
@@ -378,9 +380,11 @@ bool LessonForms::editDetails(const WindowContext& context, raft::scenario::Scen
     QListWidget* panels = form.add(tr("Panels"), new QListWidget, 6);
     for (const std::string_view name : raft::scenario::panelNames) {
         const std::string id(name);
-        if (const QDockWidget* dock = context.panels.dock(QString::fromStdString(id)))
-            addChoice(panels, dock->windowTitle(), id,
-                      lesson.panels ? std::ranges::count(*lesson.panels, id) > 0 : id == "logs");
+        const QDockWidget* dock = context.panels.dock(QString::fromStdString(id));
+        addChoice(panels,
+                  dock != nullptr ? dock->windowTitle()
+                                  : context.actions.title(Stage::actionOf(Stage::ofFormerPanels({id}))),
+                  id, lesson.panels ? std::ranges::count(*lesson.panels, id) > 0 : id == "logs");
     }
     if (!form.ask([title] { return typedIn(title).empty() ? tr("Enter a title.") : QString(); }))
         return false;

@@ -108,7 +108,6 @@ void LessonPlayer::declareMoveAction()
     };
     ActionBuilder(m_context.actions, QStringLiteral("node"), TurnHint::ownAction.data(), "player-play")
         .title(task)
-        .hiddenInMenus()
         .hiddenInPalette()
         .unless([this] {
             const std::optional<TurnHint> hint = turnHint();
@@ -117,6 +116,7 @@ void LessonPlayer::declareMoveAction()
                 : std::optional(tr("No lesson asks for such a move."));
         })
         .does([this] { turn(); });
+    m_context.picture.prependToNodeMenu(TurnHint::ownAction);
 }
 
 void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player,
@@ -309,8 +309,10 @@ void LessonPlayer::showStage()
         player.moments()[static_cast<std::size_t>(std::clamp(ahead, 0, m_teller.story().words - 1))];
     const bool hasSheet =
         showsScore() || (ahead < m_teller.story().words && !player.stepOf(told).sheet.empty());
-    const std::pair choice(hasSheet ? Stage::View::Cluster : Stage::named(QString::fromStdString(told.stage)),
-                           hasSheet);
+    const Stage::View view = told.stage.empty()
+        ? Stage::ofFormerPanels(player.scenario().panels.value_or(std::vector<std::string>()))
+        : Stage::named(QString::fromStdString(told.stage));
+    const std::pair choice(hasSheet ? Stage::View::Cluster : view, hasSheet);
     if (std::exchange(m_stageChoice, choice) != choice)
         Q_EMIT stageChanged();
 }

@@ -77,7 +77,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("panelCount"); // with the picture and the timeline
         QTest::newRow("learn") << 15 << 2;
         QTest::newRow("faults") << 30 << 4;
-        QTest::newRow("analyze") << 30 << 5;
+        QTest::newRow("analyze") << 20 << 3;
     }
     void theKeyboardGoesOnlyWhereItCanBeSeen()
     {

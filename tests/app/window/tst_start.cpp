@@ -259,7 +259,7 @@ private Q_SLOTS:
         first.window.close();
 
         Program second(pausedLab);
-        QCOMPARE(second.panels(), "charts clients events inspector logs spacetime state time why");
+        QCOMPARE(second.panels(), "clients events inspector logs state time why");
         QVERIFY(second.run("view.workspace.learn"));
         QCOMPARE(second.panels(), "logs time votes why");
         QVERIFY(second.run("view.resetLayout"));
@@ -288,11 +288,11 @@ private Q_SLOTS:
         earlier.show();
         QSettings().setValue(QStringLiteral("window/state"), earlier.saveState(5));
         Program program(pausedLab);
-        QCOMPARE(program.panels(), "charts packets");
+        QCOMPARE(program.panels(), "packets");
         QVERIFY(program.run("view.workspace.learn"));
         QCOMPARE(program.panels(), "logs time votes");
         QVERIFY(program.run("view.workspace.faults"));
-        QCOMPARE(program.panels(), "charts packets");
+        QCOMPARE(program.panels(), "packets");
         QVERIFY(program.run("view.dock.outcomes"));
         auto* newer = program.window.findChild<QDockWidget*>(QStringLiteral("outcomes"));
         QCOMPARE(program.window.dockWidgetArea(newer), Qt::RightDockWidgetArea);

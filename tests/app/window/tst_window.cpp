@@ -5,6 +5,7 @@
 #include "app/window/common/languages.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/docktabs.h"
+#include "app/window/layout/stage.h"
 #include "app/window/mainwindow.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
@@ -187,13 +188,10 @@ private Q_SLOTS:
         }
         QVERIFY2(cut.isEmpty(), qPrintable(cut.join(QLatin1Char('\n'))));
         QVERIFY2(upon.isEmpty(), qPrintable(upon.join(QLatin1Char('\n'))));
-        const auto views = window.findChildren<ui::ClusterView*>();
-        const auto shown = std::find_if(views.begin(), views.end(), [](const ui::ClusterView* view) { return view->isVisible(); });
-        QVERIFY(shown != views.end());
-        const QSize seen = (*shown)->size();
-        const double share = workspace == u"analyze" ? 0.28 : 0.35; // There, it stands between the clients and the charts.
-        const double shareOfHeight = workspace == u"analyze" ? 0.33 : 0.35; // It also stands above the messages.
-        QVERIFY2(seen.width() >= size.width() * share && seen.height() >= size.height() * shareOfHeight, qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
+        const QSize seen = window.findChild<app::Stage*>()->middle().size();
+        const double share = 0.35;
+        QVERIFY2(seen.width() >= size.width() * share && seen.height() >= size.height() * share,
+                 qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
     }
 
     void everyPanelFitsWithTypeOfTwiceTheSize()

@@ -135,8 +135,7 @@ inline QStringList problemsOf(app::MainWindow& window)
     if (const QStringList labels = labelsIn(window); labels.size() > 6)
         problems << "more than six labels: " + labels.join(" | ");
     const auto* output = window.findChild<QWidget*>("programOutput");
-    const bool sharesHeight = isOn("view.workspace.analyze") || isOn("view.dock.charts")
-        || isOn("view.dock.spacetime") || (output != nullptr && output->isVisible());
+    const bool sharesHeight = isOn("view.workspace.analyze") || (output != nullptr && output->isVisible());
     const int height = pictureOf(window).height();
     if (window.width() >= 1280 && window.height() >= 720 && !sharesHeight && !isOn("view.presenter")
         && isOn("view.stage.cluster") && 2 * height < window.height())

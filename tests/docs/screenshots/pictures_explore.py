@@ -327,7 +327,7 @@ def scene_panels(studio):
     take_tabs((666, 80, 614, 382), 94, faults=694, members=758, rules=823, timers=876)
     studio.take("panel-timeline", (0, 588, 664, 124))
     studio.key("alt+3")
-    take_tabs((0, 80, 332, 334), 94, state=140, inspector=205)
+    take_tabs((768, 80, 512, 334), 94, state=1007, inspector=1070)
     studio.key("ctrl+k")
     studio.desktop.do("type", "cut s1 -> s2")
     studio.take("palette", (322, 78, 636, 158))

@@ -27,7 +27,7 @@ def scene_inject_faults(studio):
     studio.desktop.do("mousemove", 800, 501, "click", 1, "mousemove", 500, 15)
     studio.take("faults-costs")
     studio.key("Escape", "alt+3")
-    studio.take("panel-charts", (0, 424, 1280, 288))
+    studio.take("panel-charts", (0, 80, 768, 494))
     studio.key("z")
     studio.take("faults-analyze")
 

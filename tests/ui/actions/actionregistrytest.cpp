@@ -84,7 +84,7 @@ private Q_SLOTS:
         QVERIFY(action->isChecked());
     }
 
-    void theMenuBarHasEveryCategoryAndItsActions()
+    void aMenuHasWhatIsArrangedAndWhatAsksForAPlace()
     {
         SampleActions world;
         QMenuBar bar;
@@ -100,6 +100,16 @@ private Q_SLOTS:
         QVERIFY(network->actions().contains(world.registry.action(QStringLiteral("link.latency"))));
         QCOMPARE(world.registry.categoryTitle(QStringLiteral("faults/network")),
                  QStringLiteral("Faults › Network"));
+        QVERIFY(!faults->actions().contains(world.registry.action(QStringLiteral("node.kill"))));
+        QCOMPARE(world.registry.placeOf(QStringLiteral("node.kill")), QString());
+
+        ui::ActionSpec late;
+        late.id = QStringLiteral("late");
+        late.category = QStringLiteral("view");
+        late.after = QStringLiteral("cluster.killLeader");
+        const QAction* added = world.registry.add(late);
+        QCOMPARE(faults->actions().at(1), added);
+        QCOMPARE(world.registry.placeOf(late.id), QStringLiteral("Faults"));
     }
 
     void aChangeOfLanguageIsReadEverywhere()

@@ -43,6 +43,10 @@ struct SampleActions {
         add("view.palette", "view", "Find any action", "Aktion finden", "Ctrl+K");
         for (auto& spec : m_specs)
             registry.add(std::move(spec));
+        registry.arrange({}, {QStringLiteral("cluster"), QStringLiteral("faults"), QStringLiteral("view")});
+        registry.arrange(QStringLiteral("faults"),
+                         {QStringLiteral("cluster.killLeader"), QStringLiteral("faults/network")});
+        registry.arrange(QStringLiteral("faults/network"), {QStringLiteral("link.latency")});
         registry.setTargets(
             [this]() -> std::optional<ui::ActionTarget> {
                 return selected.isEmpty() ? std::nullopt

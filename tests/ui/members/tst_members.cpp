@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(board.itemCount() >= 3);
         const NodeId chosen = session.state().nodes.back().id;
         session.select(ui::NodeRef{chosen});
-        QTest::keyClick(&board, Qt::Key_L);
+        QTest::keyClick(&board, Qt::Key_Down, Qt::ShiftModifier);
         QVERIFY(board.isChanged());
         QCOMPARE(board.draft().groupOf(chosen), Group::Learners);
         QVERIFY(cluster->commands.empty());

@@ -194,11 +194,11 @@ private Q_SLOTS:
         const Range before = world.view.range();
         QTest::keyClick(&world.view, Qt::Key_Right, Qt::ShiftModifier);
         QVERIFY(world.view.range().from > before.from);
-        QTest::keyClick(&world.view, Qt::Key_Plus);
+        QTest::keyClick(&world.view, Qt::Key_Plus, Qt::ControlModifier);
         QVERIFY(world.view.range().length() < before.length());
-        QTest::keyClick(&world.view, Qt::Key_0);
+        QTest::keyClick(&world.view, Qt::Key_0, Qt::ControlModifier);
         QVERIFY(world.view.showsWholeRun());
-        QTest::keyClick(&world.view, Qt::Key_Plus);
+        QTest::keyClick(&world.view, Qt::Key_Plus, Qt::ControlModifier);
         QTest::keyClick(&world.view, Qt::Key_Home);
         QCOMPARE(world.view.range().from, Time(0));
         QTest::keyClick(&world.view, Qt::Key_End);

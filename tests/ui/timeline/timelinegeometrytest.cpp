@@ -40,13 +40,6 @@ class TimelineGeometryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void zoomKeysAllowOnlyShiftAndTheKeypad()
-    {
-        QVERIFY(isZoomKey(Qt::Key_Plus, Qt::ShiftModifier) && isZoomKey(Qt::Key_Equal, Qt::NoModifier));
-        QVERIFY(isZoomKey(Qt::Key_Minus, Qt::KeypadModifier) && isZoomKey(Qt::Key_0, Qt::NoModifier));
-        QVERIFY(!isZoomKey(Qt::Key_Plus, Qt::ControlModifier) && !isZoomKey(Qt::Key_1, Qt::NoModifier));
-    }
-
     void bandsFillTheTimeUpToTheEdgeWithoutAGap()
     {
         const auto store = ui::test::SampleRun::study().store();

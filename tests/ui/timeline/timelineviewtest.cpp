@@ -184,9 +184,9 @@ private Q_SLOTS:
         QVERIFY(world.session.playhead() < first);
         QTest::keyClick(&world.view, Qt::Key_Home);
         QCOMPARE(world.session.playhead(), Time(0));
-        QTest::keyClick(&world.view, Qt::Key_Plus);
+        QTest::keyClick(&world.view, Qt::Key_Plus, Qt::ControlModifier);
         QVERIFY(!world.view.showsWholeRun());
-        QTest::keyClick(&world.view, Qt::Key_0);
+        QTest::keyClick(&world.view, Qt::Key_0, Qt::ControlModifier);
         QVERIFY(world.view.showsWholeRun());
         QTest::keyClick(&world.view, Qt::Key_End);
         QVERIFY(world.session.isFollowing());
@@ -206,10 +206,9 @@ private Q_SLOTS:
             return event.isAccepted();
         };
         for (const int key : {Qt::Key_Plus, Qt::Key_Equal, Qt::Key_Minus, Qt::Key_0})
-            QVERIFY(keeps(key));
-        QVERIFY(keeps(Qt::Key_Plus, Qt::ShiftModifier));
-        QVERIFY(!keeps(Qt::Key_K));
-        QVERIFY(!keeps(Qt::Key_0, Qt::ControlModifier));
+            QVERIFY(keeps(key, Qt::ControlModifier) && !keeps(key));
+        QVERIFY(keeps(Qt::Key_Plus, Qt::ControlModifier | Qt::ShiftModifier));
+        QVERIFY(!keeps(Qt::Key_K, Qt::ControlModifier));
     }
 
     void aScreenReaderFindsThePlayheadAndEveryNode()

@@ -89,7 +89,7 @@ private Q_SLOTS:
             QVERIFY(app->run("view.presenter") && bar->isVisible());
         }
         QTest::mouseClick(buttons.back(), Qt::LeftButton);
-        QVERIFY(app->findChild<QDockWidget*>(u"spacetime"_s)->isVisible());
+        QVERIFY(app->findChild<QDockWidget*>(u"events"_s)->isVisible());
         QCOMPARE(app->findChildren<QMenuBar*>().size(), 1);
         QCOMPARE(app->findChild<QMenuBar*>()->actions().size(), 6);
     }

@@ -4,12 +4,17 @@
 #include "tests/app/window/input/labwindow.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
+#include "ui/actions/commandpalette.h"
+#include "ui/actions/palettemodel.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/manual/manualwindow.h"
 #include "ui/manual/pageview.h"
 
+#include <QAbstractButton>
 #include <QContextMenuEvent>
+#include <QLabel>
 #include <QMenuBar>
+#include <QShortcut>
 
 namespace tst_menus {
 
@@ -81,34 +86,123 @@ private Q_SLOTS:
     void initTestCase() { QVERIFY(m_lab.start()); }
     void init() { m_lab.environment.languages.use(QStringLiteral("en")); }
 
-    void sixShortMenusHoldEveryAction()
+    void sixShortMenusHaveAtMost120Entries()
     {
-        QCOMPARE(paths().filter(QRegularExpression(QStringLiteral("^[^›]*$"))).join(u' '),
+        const QStringList all = paths();
+        QCOMPARE(all.filter(QRegularExpression(QStringLiteral("^[^›]*$"))).join(u' '),
                  QStringLiteral("File Edit View Run Cluster Help"));
+        QVERIFY2(all.size() <= 120, qPrintable(QString::number(all.size())));
         for (QAction* menu : m_lab.window.menuBar()->actions())
-            QVERIFY2(entriesOf(*QMenu::menuInAction(menu)).size() <= 11, qPrintable(menu->text()));
-        QStringList listed;
-        walk(*m_lab.window.menuBar(), {},
-             [&](QAction* entry, const QString&) { listed << entry->objectName(); });
+            QVERIFY2(entriesOf(*QMenu::menuInAction(menu)).size() <= 12, qPrintable(menu->text()));
+        QSet<const QAction*> listed;
+        walk(*m_lab.window.menuBar(), {}, [&](QAction* entry, const QString&) { listed << entry; });
+        QCOMPARE(listed.size(), all.size());
         const ui::ActionRegistry& actions = m_lab.window.actions();
-        for (const QString& id : actions.ids())
-            QVERIFY2(listed.contains(id) == actions.spec(id)->inMenus, qPrintable(id));
+        for (const QString& id : actions.ids().filter(u"view.dock."))
+            QVERIFY2(listed.contains(actions.action(id)), qPrintable(id));
     }
 
-    void mnemonicsAreUniqueInEveryLanguage()
+    void thePaletteHasEveryAction()
     {
+        ui::PaletteModel& model = *m_lab.window.findChild<ui::CommandPalette*>()->model();
+        model.setQuery({});
+        QStringList missing = m_lab.window.actions().ids();
+        for (int row = 0; row < model.rowCount(); ++row)
+            missing.removeAll(model.row(row).id);
+        // The palette has Play, Pause and Select node in their place. The truth is shown only while its key is held.
+        missing.removeIf(
+            [](const QString& id) { return id.startsWith(u"node.select") && id.back().isDigit(); });
+        missing.sort();
+        QCOMPARE(missing.join(u' '), "run.togglePlay scenario.move view.palette view.truth");
+    }
+
+    // The listener keeps each key from its action, so that all can be pressed in the same window.
+    void everyKeyReachesItsActionAlone()
+    {
+        struct Listener : QObject {
+            QStringList reached;
+            bool eventFilter(QObject* watched, QEvent* event) override
+            {
+                const auto* shortcut = dynamic_cast<QShortcutEvent*>(event);
+                if (shortcut != nullptr)
+                    reached << watched->objectName() + (shortcut->isAmbiguous() ? " and another" : "");
+                return shortcut != nullptr;
+            }
+        } listener;
+        ui::ActionRegistry& actions = m_lab.window.actions();
+        m_lab.window.session().select(ui::NodeRef{raft::NodeId("S2")});
+        connect(&actions, &ui::ActionRegistry::refused, &listener,
+                [&](const QString& id) { listener.reached << id; });
+        for (const QString& id : actions.ids())
+            actions.action(id)->installEventFilter(&listener);
+        int pressed = 0;
+        for (const QString& id : actions.ids()) {
+            for (const QKeySequence& key : actions.shortcuts(id)) {
+                listener.reached.clear();
+                QTest::keyClick(m_lab.window.windowHandle(), key[0].key(), key[0].keyboardModifiers());
+                QCOMPARE(listener.reached, QStringList(id));
+                ++pressed;
+            }
+        }
+        QVERIFY(pressed > 100);
+    }
+
+    void noKeyHasTwoMeanings()
+    {
+        const ui::ActionRegistry& actions = m_lab.window.actions();
         for (const char* language : {"en", "de", "zh_CN"}) {
             m_lab.environment.languages.use(QString::fromLatin1(language));
-            m_lab.window.actions().retranslate();
-            QSet<QString> taken;
+            QCoreApplication::processEvents();
+            QMultiMap<QString, QString> meanings;
+            const auto note = [&](const QString& menu, const QKeySequence& key, const QString& meaning) {
+                if (!key.isEmpty())
+                    meanings.insert(menu + key.toString(), meaning);
+            };
             walk(*m_lab.window.menuBar(), {}, [&](QAction* entry, const QString& path) {
-                const QString key = QKeySequence::mnemonic(entry->text()).toString();
+                const QKeySequence key = QKeySequence::mnemonic(entry->text());
                 QVERIFY2(!key.isEmpty() || path.contains(arrow), qPrintable(path));
-                const QString place = path.section(arrow, 0, -2) + key;
-                QVERIFY2(key.isEmpty() || !taken.contains(place), qPrintable(path));
-                taken << place;
+                note(path.section(arrow, 0, -2), key, path);
             });
+            for (const QAction* action :
+                 m_lab.window.findChildren<QAction*>() + actions.findChildren<QAction*>()) {
+                for (const QKeySequence& key : action->shortcuts())
+                    note({}, key, action->text());
+            }
+            for (const QShortcut* shortcut : m_lab.window.findChildren<QShortcut*>())
+                note({}, shortcut->key(), shortcut->parent()->metaObject()->className());
+            for (const QAbstractButton* button : m_lab.window.findChildren<QAbstractButton*>())
+                note({}, button->shortcut(), button->text());
+            for (const QLabel* label : m_lab.window.findChildren<QLabel*>())
+                note({}, QKeySequence::mnemonic(label->buddy() != nullptr ? label->text() : QString()),
+                     label->text());
+            QVERIFY(meanings.size() > 100);
+            for (const QString& key : meanings.uniqueKeys())
+                QVERIFY2(meanings.count(key) == 1, qPrintable(key + ": " + meanings.values(key).join(", ")));
         }
+    }
+
+    // A view may zoom itself instead of the picture, and a text field keeps what is typed.
+    void noViewTakesTheKeyOfAnAction()
+    {
+        const ui::ActionRegistry& actions = m_lab.window.actions();
+        m_lab.window.session().select(ui::NodeRef{raft::NodeId("S2")});
+        QStringList taken;
+        for (QWidget* view : m_lab.window.findChildren<QWidget*>()) {
+            if (view->inherits("QLineEdit") || view->inherits("QAbstractSpinBox")
+                || view->inherits("QComboBox") || view->inherits("QMenu") || view->inherits("QMenuBar"))
+                continue;
+            for (const QString& id : actions.ids()) {
+                for (const QKeySequence& key : actions.shortcuts(id)) {
+                    QKeyEvent offer(QEvent::ShortcutOverride, key[0].key(), key[0].keyboardModifiers());
+                    offer.ignore();
+                    static_cast<QObject*>(view)->event(&offer);
+                    if (offer.isAccepted())
+                        taken << id + " in " + view->metaObject()->className();
+                }
+            }
+        }
+        QVERIFY(taken.contains("view.zoomIn in ui::LogsView"));
+        QCOMPARE(taken.filter(QRegularExpression("^(?!view\\.(zoomIn|zoomOut|fit) )")).join(", "), QString());
     }
 
     void everyMenuPathInATextExists()

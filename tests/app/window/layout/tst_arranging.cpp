@@ -5,14 +5,17 @@
 
 #include "app/window/document/comparison.h"
 #include "app/window/layout/earlierlayout.h"
+#include "app/window/layout/onscreen.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
+#include "ui/charts/chartsview.h"
 #include "ui/logs/logsview.h"
 #include "ui/timeline/timelineview.h"
 
 #include <QRandomGenerator>
+#include <QScreen>
 #include <QStatusBar>
 
 namespace tst_arranging {
@@ -118,6 +121,45 @@ private Q_SLOTS:
         }
     }
 
+    void analyzeGetsOneColumnUnlessTheUserHasArrangedIt()
+    {
+        for (const bool wasDragged : {true, false}) {
+            QSettings().clear();
+            useEarlierSettings("analyze-0.9");
+            QSettings().setValue("window/resized/analyze", wasDragged ? 1 : 0);
+            QSettings().setValue("shortcuts/view.dock.charts", "Ctrl+F12");
+            ShownWindow shown(usualSize);
+            QVERIFY(shown.window.findChild<ui::ChartsView*>()->isVisible());
+            QCOMPARE(shown.window.dockWidgetArea(&shown.dock("clients")),
+                     wasDragged ? Qt::LeftDockWidgetArea : Qt::RightDockWidgetArea);
+            QVERIFY(shown.dock("time").isVisible() && shown.dock("time").height() < 100);
+            QCOMPARE(QKeySequence::listToString(shown.window.actions().shortcuts("view.stage.charts")),
+                     "Alt+8; Ctrl+F12");
+        }
+    }
+
+    void theWindowIsNeverLargerThanItsScreen()
+    {
+        const QSize screen = QGuiApplication::primaryScreen()->availableSize();
+        ShownWindow::Looks looks("de");
+        const auto restore = qScopeGuard([&] { looks.themes.setFontScale(1); });
+        app::MainWindow window(looks.themes, looks.languages);
+        window.resize(screen * 2);
+        window.restoreLayout();
+        app::keepOnScreen(window);
+        window.show();
+        for (const double scale : {1.0, ui::ThemeManager::largestFontScale}) {
+            looks.themes.setFontScale(scale);
+            for (const QString workspace : {"learn", "faults", "analyze"}) {
+                QVERIFY(window.actions().trigger("view.workspace." + workspace));
+                ShownWindow::settle();
+                QCOMPARE(window.frameSize().boundedTo(screen), window.frameSize());
+                QVERIFY(!window.minimumSize().isEmpty());
+                QVERIFY(window.rect().contains(window.statusBar()->geometry()));
+            }
+        }
+    }
+
     void anEarlierArrangementIsKept()
     {
         useEarlierSettings("arranged");
@@ -131,7 +173,7 @@ private Q_SLOTS:
             QCOMPARE(shown.window.dockWidgetArea(&shown.dock("rules")), Qt::RightDockWidgetArea);
             QCOMPARE(shown.dock("time").width(), usualSize.width());
             QVERIFY(shown.run("view.workspace.analyze")); // Only another tab was chosen.
-            QCOMPARE(shown.dock("charts").width(), usualSize.width());
+            QCOMPARE(shown.window.dockWidgetArea(&shown.dock("clients")), Qt::RightDockWidgetArea);
             QVERIFY(shown.window.close());
         }
     }
@@ -223,7 +265,7 @@ private Q_SLOTS:
         ShownWindow shown({1280, 760});
         QVERIFY(shown.startLab({}, 1s));
         const QStringList actions{"view.workspace.faults", "view.workspace.analyze", "view.workspace.learn",
-                                  "view.dock.spacetime"};
+                                  "view.stage.messages"};
         QRandomGenerator random(1);
         for (int step = 0; step < 40; ++step) {
             const QString action = actions.value(step < 2 ? step : random.bounded(5));

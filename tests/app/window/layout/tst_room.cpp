@@ -4,6 +4,7 @@
 #include "app/window/bars/runstatus.h"
 #include "app/window/bars/topbar.h"
 #include "app/window/document/comparison.h"
+#include "app/window/layout/stage.h"
 #include "raftcore/consensus/snapshot.h"
 #include "raftcore/trace/file.h"
 #include "tests/app/window/layout/shownwindow.h"
@@ -119,8 +120,7 @@ class RoomTest : public QObject {
 
     [[nodiscard]] Amounts withPicture(Amounts amounts) const
     {
-        const auto pictures = m_shown->window.findChildren<ui::ClusterView*>();
-        const QWidget* picture = *std::ranges::find_if(pictures, &QWidget::isVisible);
+        const QWidget* picture = &view<app::Stage>().middle();
         amounts.push_back({"the picture's width", picture->width(), 400});
         amounts.push_back({"the picture's height", picture->height(), 220});
         return amounts;
@@ -244,10 +244,10 @@ private Q_SLOTS:
     void analyzeOpensWithWholePanels()
     {
         QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(troubledRun(), 3s));
-        m_shown->dock("spacetime").raise();
+        QVERIFY(m_shown->run("view.stage.messages") && m_shown->run("view.dock.clients"));
         view<ui::SpaceTimePanel>().setScale(ui::SpaceTimePanel::Scale::Time);
         QVERIFY(view<ui::DiagramLegend>().isHidden());
-        m_shown->dock("spacetime").findChild<QAbstractButton*>("key")->click();
+        m_shown->window.centralWidget()->findChild<QAbstractButton*>("key")->click();
         for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
             m_shown->resize(size);
             QVERIFY(isWhole(view<ui::ClientsPanel>()));
@@ -318,6 +318,7 @@ private Q_SLOTS:
         auto& charts = view<ui::ChartsView>();
         auto& diagram = view<ui::SpaceTimeView>();
         const auto& history = view<ui::HistoryView>();
+        QVERIFY(m_shown->run("view.dock.clients"));
         QCOMPARE(history.lanes().size(), 3U);
         check("study", [&] {
             Amounts amounts{
@@ -326,16 +327,17 @@ private Q_SLOTS:
                 const ui::ChartCanvas& canvas = *charts.pane(chart)->canvas();
                 amounts.push_back({"a chart's height",
                                    isWhole(canvas) ? static_cast<int>(canvas.plot().height()) : 0,
-                                   chart == ui::ChartsView::Requests ? 75 : 15});
+                                   chart == ui::ChartsView::Requests      ? 180
+                                       : chart == ui::ChartsView::Entries ? 60
+                                                                          : 15});
             }
             return amounts;
         });
-        QVERIFY(m_shown->run("view.dock.spacetime"));
+        QVERIFY(m_shown->run("view.stage.messages"));
         view<ui::SpaceTimePanel>().setScale(ui::SpaceTimePanel::Scale::Time);
         check("study-messages", [&] {
-            return Amounts{{"the diagram's share of the width",
-                            m_shown->dock("spacetime").width() * 100 / m_shown->window.width(), 100},
-                           {"a lane's height", static_cast<int>(diagram.diagram().frame.pitch), 22}};
+            return Amounts{{"the diagram's width", diagram.width(), 780},
+                           {"a lane's height", static_cast<int>(diagram.diagram().frame.pitch), 44}};
         });
     }
 

@@ -11,6 +11,7 @@
 #include "tests/app/window/wholewindow.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
+#include "ui/charts/chartsview.h"
 #include "ui/export/picturedialog.h"
 #include "ui/spacetime/spacetimepanel.h"
 #include "ui/votes/votesview.h"
@@ -45,6 +46,8 @@ class StageTest : public QObject {
             return *window().findChild<ui::LogsView*>();
         if (name == u"messages")
             return *window().findChild<ui::SpaceTimePanel*>();
+        if (name == u"charts")
+            return *window().findChild<ui::ChartsView*>();
         if (name == u"cluster")
             return wholewindow::pictureOf(window());
         const auto both = window().findChildren<ui::VotesView*>();
@@ -55,7 +58,7 @@ class StageTest : public QObject {
     QString inMiddle()
     {
         QStringList names;
-        for (const QString name : {"cluster", "logs", "votes", "messages"}) {
+        for (const QString name : {"cluster", "logs", "votes", "messages", "charts"}) {
             if (view(name).isVisible() && window().centralWidget()->isAncestorOf(&view(name)))
                 names << name;
         }
@@ -85,10 +88,10 @@ class StageTest : public QObject {
         return m_shown->startLab(options, 2s);
     }
 
-    bool openLesson()
+    bool openLesson(const QByteArray& text = lessonText)
     {
         QFile file(m_settings->folder.filePath("views.json"));
-        if (!file.open(QIODevice::WriteOnly) || file.write(lessonText) < 0 || !file.flush())
+        if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0 || !file.flush())
             return false;
         const QSignalSpy changed(&window().document(), &app::Document::changed);
         window().openScenario(file.fileName(), {});
@@ -150,7 +153,7 @@ private Q_SLOTS:
     {
         const QString before = panels(true);
         int tab = 0;
-        for (const QString name : {"logs", "votes", "messages"}) {
+        for (const QString name : {"logs", "votes", "messages", "charts"}) {
             QTest::mouseClick(&tabs(), Qt::LeftButton, {}, tabs().tabRect(++tab).center());
             ShownWindow::settle();
             QCOMPARE(inMiddle(), name);
@@ -170,7 +173,7 @@ private Q_SLOTS:
     void otherWorkspacesLoseOnlyItsOwnPanel()
     {
         for (const auto& [workspace, name, panel] :
-             {std::array<QString, 3>{"faults", "logs", "logs"}, {"analyze", "messages", "spacetime"}}) {
+             {std::array<QString, 3>{"faults", "logs", "logs"}, {"faults", "votes", "votes"}}) {
             QVERIFY(m_shown->run("view.workspace." + workspace) && tabs().isVisible());
             const QString before = panels(true);
             QStringList others = panels().split(u' ');
@@ -215,17 +218,39 @@ private Q_SLOTS:
         QCOMPARE(inMiddle(), "cluster");
         QVERIFY(view("logs").isVisible());
 
-        QVERIFY(choose("messages"));
-        m_shown->dock("spacetime").toggleViewAction()->trigger();
+        QVERIFY(choose("votes"));
+        m_shown->dock("votes").toggleViewAction()->trigger();
         ShownWindow::settle();
         QCOMPARE(inMiddle(), "cluster");
-        QVERIFY(view("messages").isVisible());
+        QVERIFY(m_shown->dock("votes").isAncestorOf(&view("votes")) && !m_shown->dock("votes").isHidden());
+    }
+
+    void eachWorkspaceKeepsItsView()
+    {
+        QVERIFY(choose("logs") && m_shown->run("view.workspace.analyze"));
+        QCOMPARE(inMiddle(), "charts");
+        QCOMPARE(panels(), "clients events inspector logs state time why");
+        QVERIFY(m_shown->run("view.workspace.faults"));
+        QCOMPARE(inMiddle(), "cluster");
+        QVERIFY(m_shown->run("view.workspace.learn"));
+        QCOMPARE(inMiddle(), "logs");
+        QCOMPARE(panels(), "time");
+    }
+
+    void aLessonThatNamesAFormerPanelBeginsWithItsView()
+    {
+        QVERIFY(openLesson(QByteArray(lessonText).replace(R"("time")", R"("charts")")));
+        QCOMPARE(inMiddle(), "charts");
+        QVERIFY(m_shown->run("view.presenter") && choose("cluster"));
+        QCOMPARE(inMiddle(), "cluster");
     }
 
     void theKeyboardFollowsTheView()
     {
-        for (const auto& [key, name] :
-             {std::pair(Qt::Key_5, "logs"), {Qt::Key_6, "votes"}, {Qt::Key_7, "messages"}}) {
+        for (const auto& [key, name] : {std::pair(Qt::Key_5, "logs"),
+                                        {Qt::Key_6, "votes"},
+                                        {Qt::Key_7, "messages"},
+                                        {Qt::Key_8, "charts"}}) {
             press(key, Qt::AltModifier);
             QCOMPARE(inMiddle(), name);
             QVERIFY2(hasFocusIn(name), name);
@@ -301,7 +326,7 @@ private Q_SLOTS:
         QCOMPARE(panels(), before);
     }
 
-    void seeAsCoversMessagesWhereverItIs()
+    void seeAsCoversMessagesAndCharts()
     {
         const auto isCovered = [this] {
             const QWidget& messages = view("messages");
@@ -315,7 +340,7 @@ private Q_SLOTS:
         QVERIFY(window().centralWidget()->isAncestorOf(window().focusWidget()));
         QVERIFY(choose("logs") && view("logs").isEnabled());
         QVERIFY(!wholewindow::hasCoverAt(window(), window().centralWidget()->geometry().center()));
-        QVERIFY(m_shown->run("view.dock.spacetime") && isCovered());
+        QVERIFY(choose("charts") && !view("charts").isEnabled());
         QVERIFY(choose("messages") && isCovered());
         press(Qt::Key_Escape);
         QVERIFY(view("messages").isEnabled() && hasFocusIn("messages"));
@@ -403,7 +428,7 @@ private Q_SLOTS:
         for (const auto& [ending, name] : {std::pair("&stage=messages\n", "messages"),
                                            {"", "cluster"},
                                            {"&stage=logs", "logs"},
-                                           {"&stage=charts", "cluster"}}) {
+                                           {"&stage=unknown", "cluster"}}) {
             QVERIFY(open(plain + ending));
             QCOMPARE(inMiddle(), name);
         }
@@ -411,7 +436,7 @@ private Q_SLOTS:
 
     void exportProposesTheViewOnTheStage()
     {
-        for (const QString name : {"messages", "logs", "votes", "cluster"}) {
+        for (const QString name : {"messages", "logs", "votes", "charts", "cluster"}) {
             QString proposed;
             const Answers answers({[&proposed](QWidget& dialog) {
                 proposed = dynamic_cast<ui::exports::PictureDialog&>(dialog).motif().id;

@@ -313,7 +313,7 @@ private Q_SLOTS:
     void theUsersLayoutOutlastsEveryModeAndARestart()
     {
         Fixture app;
-        QVERIFY(app->startPausedLab() && app->run("view.workspace.faults") && app->run("view.dock.charts"));
+        QVERIFY(app->startPausedLab() && app->run("view.workspace.faults") && app->run("view.dock.legend"));
         const QStringList own = openParts(app);
         QVERIFY(app->run("view.presenter") && app->menuBar()->isHidden() && app->statusBar()->isHidden()
                 && app->run("view.presenter"));
@@ -331,7 +331,7 @@ private Q_SLOTS:
                 && app->close());
         app.restart();
         QCOMPARE(openParts(app), own);
-        QVERIFY(app->startPausedLab() && app->run("view.workspace.analyze") && app->run("view.dock.charts"));
+        QVERIFY(app->startPausedLab() && app->run("view.workspace.analyze") && app->run("view.dock.legend"));
         const QStringList beforeCrash = openParts(app);
         QVERIFY(app->openLesson(QStringLiteral("09-figure-8")));
         app.restart(); // without closing
