@@ -93,7 +93,8 @@ class Turns {
   parts() {
     const turn = this.waits() && this.here();
     if (!turn) return [];
-    const task = filled(labels.yourTurn, this.player.captions[this.player.step].action);
+    const {action} = this.player.captions[this.player.step];
+    const task = filled(labels.yourTurn, turn.title === action ? "" : action); // The hint names the title.
     const showMe = Object.assign(button(labels.showMe, () => this.take()), {id: "show-me"});
     return [html("div", "your-turn", html("p", "", html("b", "", task), html("span", "", turn.hint)), showMe)];
   }

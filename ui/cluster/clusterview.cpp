@@ -84,6 +84,12 @@ void ClusterView::setRetouch(std::function<void(picture::Picture&)> edit, std::f
     update();
 }
 
+void ClusterView::setNamesRulesOff(bool names)
+{
+    if (std::exchange(m_namesRulesOff, names) != names)
+        update();
+}
+
 void ClusterView::setLink(QWidget* link)
 {
     m_link = link;
@@ -412,6 +418,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     const double rate = source.m_caption && source.m_caption->focus ? 0 : rateOfScene(source.m_session);
     look.frame = rate > 0 ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
     look.show = source.m_show;
+    look.namesRulesOff = source.m_namesRulesOff;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.roles = m_session.header().knows(raft::trace::Known::Roles);
     look.votes = scene::knowsSeats(m_session.header());

@@ -74,6 +74,8 @@ public:
     // While it is set, a click on a node calls it instead of selecting the node.
     void setNodePicker(std::function<void(const raft::NodeId&)> picker) { m_picker = std::move(picker); }
     void setChoices(Choices choices);
+    void setNamesRulesOff(bool names); // A challenge must not give its rule away.
+    void prependToNodeMenu(const QString& action) { m_firstOfNodeMenu.prepend(action); }
 
     // For the keyboard: what else can be done with the pointer.
     void beginMoving();              // the chosen node, with the arrow keys
@@ -216,6 +218,8 @@ private:
     FocusFrame m_focusFrame;
     bool m_awaitsProgram = false;
     bool m_isPresenting = false;
+    bool m_namesRulesOff = true;
+    QStringList m_firstOfNodeMenu;
 };
 
 } // namespace ui

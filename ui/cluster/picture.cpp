@@ -52,7 +52,6 @@ NodeShape shapeOf(const ClusterState& state, const NodeState& node, const Config
     shape.up = node.up;
     shape.paused = node.paused;
     shape.hasOwnSettings = !node.ownRules.empty() || node.ownTuning;
-    shape.pendingWrites = node.disk.pending.size();
     shape.voter = members.voters.empty() || node.configurationOr(members).isVoter(node.id);
     shape.isOutline = state.isHearsay(node.id);
     shape.isTakenForLeader = scene::isTakenForLeader(node, state);
@@ -391,7 +390,8 @@ scene::Scene sceneOf(const ClusterState& state, const Look& look)
     constexpr std::size_t mostNamed = 2; // A long list would fill the picture, and the panel Rules has it.
     scene::Viewing viewing = look;
     viewing.client = look.client && look.show.clients;
-    viewing.rulesOff = rules::deviations(rulesets::neededRulesOff(state), mostNamed);
+    if (look.namesRulesOff)
+        viewing.rulesOff = rules::deviations(rulesets::neededRulesOff(state), mostNamed);
     QStringList remarks = look.wordedBadges ? *look.wordedBadges : look.badges ? rulesets::badges(state) : QStringList();
     if (std::ranges::any_of(state.nodes, [](const NodeState& node) { return node.disk.id == trace::unknownDisk; }))
         remarks << QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown");

@@ -85,7 +85,6 @@ struct NodeShape {
     double overwriteStrength = 0;
     CommitMark commit;
     std::optional<double> received;  // of a snapshot that arrives: the share that is here
-    std::size_t pendingWrites = 0;
     LabelSide side = LabelSide::Below;
     QRectF room;                     // for all its words, outside of the ring; without labels for a short name
     QRectF label;                    // the first line of that, with the name and the role
@@ -347,6 +346,7 @@ struct Look : scene::Viewing {
     std::vector<std::pair<raft::NodeId, QPointF>> before;
     double radiusBefore = 0;
     double way = 1;
+    bool namesRulesOff = true;
     bool infersCommits = false;
     bool hasRows = true; // of entries, beside the nodes
     // The two halves of a comparison have one layout: that of this state, under a band of at least this height.

@@ -38,7 +38,8 @@ void TurnRow::setWords(const QString& task, const QString& hint, const Theme& th
     if (style != styleSheet())
         setStyleSheet(style);
     m_task->setFont(theme.font(FontRole::BodyStrong));
-    m_task->setText(tr("Your turn: %1", "a command").arg(task));
+    // A hint that names the task as a menu entry says it once already.
+    m_task->setText(tr("Your turn: %1", "a command").arg(hint.contains(task) ? QString() : task));
     m_hint->setText(hint);
     m_showMe->setText(tr("Show me"));
 }

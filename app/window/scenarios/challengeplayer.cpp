@@ -120,6 +120,8 @@ void ChallengePlayer::arrange()
     if (isOn()) // The true line would give away what the student is to find.
         m_lines->setDeviations(raft::harm::deviationsFromBasic(m_assignment->options.rules),
                                m_phase == Phase::Solved);
+    m_context.picture.setNamesRulesOff(!isOn() || m_phase == Phase::Solved
+                                       || m_context.comparison.isDemonstration());
     m_pad->setVisible(isOn() && m_phase != Phase::Solved);
     m_pad->setEnabled(plays);
     m_pad->setReady(isReady);
@@ -171,6 +173,15 @@ QString ChallengePlayer::message() const
         && !raft::harm::isBetweenMoves(m_context.session.state()))
         return words + u'\n' + tr("This move is paused. Space plays it to its end.");
     return words;
+}
+
+std::size_t ChallengePlayer::preparedMoves() const
+{
+    const ui::Session& session = m_context.session;
+    return m_game
+        ? raft::harm::movesOfRun(*session.trace(), std::min(m_assignment->startEvent, session.state().n))
+              .size()
+        : 0;
 }
 
 void ChallengePlayer::submit(const Move& move)

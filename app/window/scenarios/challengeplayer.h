@@ -35,7 +35,8 @@ public:
     [[nodiscard]] bool isOn() const { return m_assignment != nullptr; }
     void follow(Phase phase); // shows the moves at the playhead
     void retranslate();
-    [[nodiscard]] QString message() const; // the hint, or else what the latest move did
+    [[nodiscard]] QString message() const;           // the hint, or else what the latest move did
+    [[nodiscard]] std::size_t preparedMoves() const; // up to the playhead
 
 Q_SIGNALS:
     void messageChanged();

@@ -86,9 +86,13 @@ private:
     void forgetRun();
     [[nodiscard]] std::optional<raft::course::DeadEnd> deadEnd() const; // at the playhead
     void showStatus();
+    void showExercise(const QString& wrong, bool isSolved); // `wrong` is problem().
+    void showChallenge(const QString& wrong, bool isSolved);
     [[nodiscard]] QString problem() const; // why the run that is shown cannot count; empty if it can
     [[nodiscard]] QString title() const;
-    void showControls(bool isSolved);
+    [[nodiscard]] QString caption() const; // the preparation's latest one before the playhead
+    [[nodiscard]] QString movesAnd(const QString& place) const;
+    static QString noteOfSolution();
     void restart();
     void noteKept(const raft::course::Submission& attempt);
     bool confirmsHandIn(const raft::course::Submission& submission);

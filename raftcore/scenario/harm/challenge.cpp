@@ -129,7 +129,7 @@ Text wordsOfHarm(const Game& game, const trace::ClusterState& state)
     return twoSentences(harmful->harm, game.turns().back().move.isEnding ? wordsOfLoss(state) : Text());
 }
 
-Text wordsOfLastMove(const Game& game, const trace::ClusterState& state, bool tellsEnding)
+Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
 {
     if (game.turns().empty())
         return HarmTr::tr(
@@ -137,8 +137,6 @@ Text wordsOfLastMove(const Game& game, const trace::ClusterState& state, bool te
     const Game::Turn& turn = game.turns().back();
     if (const Game::Turn* harmful = harmShownIn(game, state)) {
         const Text loss = turn.move.isEnding ? wordsOfLoss(state) : Text();
-        if (!tellsEnding)
-            return twoSentences(twoSentences(harmful->harm, whatRaftWouldDo(game).words), loss);
         if (turn.move.isEnding && loss.isEmpty())
             return twoSentences(harmful->harm, HarmTr::tr("What follows: %1").arg(turn.sentence));
         return twoSentences(twoSentences(harmful->harm, loss), whatRaftWouldDo(game).words);
@@ -159,9 +157,12 @@ std::optional<RefusedStep> refusedStepOf(const Game& game, const trace::ClusterS
     return RefusedStep{parting.node, "✕ " + HarmTr::tr("move %1", "a mark on a node").arg(parting.move)};
 }
 
-Text wordsOfScore(std::uint64_t moves, std::uint64_t par)
+Text wordsOfScore(std::uint64_t moves, std::size_t prepared, std::uint64_t par)
 {
-    return par == 0 ? HarmTr::tr("Moves: %1").arg(moves) : HarmTr::tr("Moves: %1 · Par: %2").arg(moves, par);
+    const Text count = prepared == 0
+        ? Text("%1").arg(moves)
+        : HarmTr::tr("%1 (after %2 prepared)", "numbers of moves").arg(moves, prepared);
+    return par == 0 ? HarmTr::tr("Moves: %1").arg(count) : HarmTr::tr("Moves: %1 · Par: %2").arg(count, par);
 }
 
 HintFinder::HintFinder(std::unique_ptr<Game> game)

@@ -19,8 +19,7 @@ std::unique_ptr<Game> gameAfter(const std::vector<Move>& moves, const cluster::L
 // Whether the latest move has played to its end, so that the next may follow.
 bool isBetweenMoves(const trace::ClusterState& state);
 // What the latest move did, and after harm also what Raft would have done. Before the first move, it says how to play.
-// Without `tellsEnding`, the words about a harm only grow while its ending plays.
-Text wordsOfLastMove(const Game& game, const trace::ClusterState& state, bool tellsEnding = true);
+Text wordsOfLastMove(const Game& game, const trace::ClusterState& state);
 // The harm alone, and then the loss that its ending shows. It is empty until harm is done.
 Text wordsOfHarm(const Game& game, const trace::ClusterState& state);
 // The picture's mark on the node that the true rule would have stopped. There is none until harm is done.
@@ -29,7 +28,8 @@ struct RefusedStep {
     Text label;
 };
 std::optional<RefusedStep> refusedStepOf(const Game& game, const trace::ClusterState& state);
-Text wordsOfScore(std::uint64_t moves, std::uint64_t par);
+// It names the prepared moves too, because the numbers in the other words count them.
+Text wordsOfScore(std::uint64_t moves, std::size_t prepared, std::uint64_t par);
 
 struct Hint {
     std::optional<Move> move; // none if the search has given up

@@ -93,7 +93,7 @@ Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state,
     return Value::object({{"offers", nodes},
                           {"mark", mark},
                           {"moves", own},
-                          {"score", harm::wordsOfScore(own, par)},
+                          {"score", harm::wordsOfScore(own, made - own, par)},
                           {"message", message},
                           {"isBetweenMoves", harm::isBetweenMoves(state)}});
 }

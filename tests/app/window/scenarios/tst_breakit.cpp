@@ -99,7 +99,12 @@ private Q_SLOTS:
         Room room;
         QVERIFY(begin(room, "e16-vote-blindly"));
         QVERIFY(room.shows("A node votes without looking") && !room.button("Write")->isEnabled());
-        QVERIFY(!room.shows("at least as up-to-date"));
+        const auto namesRule = [&room] {
+            using ui::scene::Notice;
+            return std::ranges::count(room.picture.sceneNow().notices, Notice::Kind::RulesOff, &Notice::kind)
+                > 0;
+        };
+        QVERIFY(!room.shows("at least as up-to-date") && !namesRule());
         QVERIFY(play(room, "S3", "Election", {"S1"}) && play(room, "S3", "Write", {}));
         QVERIFY(comesToShow(room, "Moves: 2 · Par: 3") && click(room, "Undo"));
         QVERIFY(comesToShow(room, "Moves: 1 · Par: 3") && play(room, "S3", "Write", {"S1"}));
@@ -108,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(comesToShow(room, "Harm is 1 move away. Try this: S2 stands for election"));
         QVERIFY(click(room, "Play the move"));
         QVERIFY(comesToShow(room, "Solved") && room.shows("at least as up-to-date")
-                && !room.button("Play the move"));
+                && !room.button("Play the move") && namesRule());
         QVERIFY(comesToShow(room, "“set x 1” was accepted, and now a read from S2")
                 && room.shows("Moves: 4"));
 
@@ -133,7 +138,7 @@ private Q_SLOTS:
         QVERIFY(begin(room, "e26-count-old-copies")); // It begins with five moves that are made already.
         ui::Session& session = room.window.session();
         const std::uint64_t start = session.state().n;
-        QVERIFY(room.shows("Moves: 0") && room.shows("You are the network.")
+        QVERIFY(room.shows("Moves: 0 (after 5 prepared)") && room.shows("You are the network.")
                 && room.next().text() == u"Skip");
         QVERIFY(!room.window.actions().trigger("scenario.next"));
         for (const raft::scenario::Step& step : std::vector(room.lessons.playing()->exercise->solution))

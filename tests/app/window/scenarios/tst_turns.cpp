@@ -110,10 +110,12 @@ private Q_SLOTS:
                 const QByteArray where = (each.name.c_str() + (": " + captions[i].task)).toUtf8();
                 QVERIFY2(room.goTo(i), where);
                 room.story.revealAnswer();
-                QVERIFY2(room.shows("Your turn: " + captions[i].task) && !room.next().isEnabled(), where);
+                QVERIFY2(room.shows("Your turn: ") && !room.next().isEnabled(), where);
                 room.window.actions().trigger("scenario.next");
                 QVERIFY2(room.teller.position().awaitsMove && room.shows("It is your turn."), where);
                 const QString hint = room.story.findChild<QLabel*>("turnHint")->text();
+                QVERIFY2(room.shows("Your turn: " + captions[i].task) != hint.contains(captions[i].task),
+                         where);
                 QVERIFY2(follow(room, hint), where + ": " + hint.toUtf8());
                 QVERIFY2(comesTo(room, static_cast<int>(i) + 1), where);
                 QVERIFY2(room.window.keeper().branches().size() == 1 && !room.shows("It is your turn."),
