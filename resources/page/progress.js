@@ -6,7 +6,7 @@
 
 /** @typedef {{lesson: Lesson, number: string, chapter: number, stop?: Stop}} Item Only the path has stops. */
 
-const BEING_REPEATED = "again"; // The mark Repeat then goes at the lesson's end, unless a miss has set it anew.
+const BEING_REPEATED = "again"; // The mark Repeat then goes at the lesson's end, unless a miss has set it again.
 const PAST_THE_END = "over"; // the place after the last stop
 
 const progress = {
@@ -28,7 +28,7 @@ const progress = {
   },
 
   /**
-   * A lesson that is to be repeated asks its questions anew.
+   * A lesson that is to be repeated asks its questions again.
    * @param {Item} item
    */
   linkTo({lesson, stop}) {

@@ -13,7 +13,7 @@ function isRecord(value) {
 
 const kept = {
   /**
-   * What the browser has refused to store lasts until the page is closed. All else is read anew each time, because
+   * What the browser has refused to store lasts until the page is closed. All else is read again each time, because
    * another tab may have changed it.
    * @type {Map<string, string>}
    */

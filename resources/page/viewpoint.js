@@ -51,7 +51,7 @@ class Viewpoint {
   }
 
   /**
-   * Returns true if the picture must be drawn anew.
+   * Returns true if the picture must be drawn again.
    * @param {Caption | undefined} caption at the playhead or ahead of it
    */
   follow(caption) {

@@ -106,7 +106,7 @@ class VotesPanel {
       byId(`${tab}-tab`).tabIndex = tab === this.front ? 0 : -1;
       byId(tab).hidden = tab !== this.front;
     }
-    // What is hidden cannot scroll, so both views find their ends anew.
+    // What is hidden cannot scroll, so both views find their ends again.
     for (const id of ["logs", "vote-grid"]) byId(id).replaceChildren();
     this.drawnGrid = "";
   }

@@ -174,10 +174,4 @@ std::uint64_t BranchTree::lastCommon(BranchId a, BranchId b) const
     return common;
 }
 
-bool BranchTree::descends(BranchId id, BranchId ancestor) const
-{
-    const std::vector<BranchId> way = wayDown(id);
-    return std::find(way.begin(), way.end(), ancestor) != way.end();
-}
-
 } // namespace ui::branches

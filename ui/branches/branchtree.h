@@ -60,8 +60,6 @@ public:
     std::vector<Row> rows() const;
     // The last event that two branches have in common.
     std::uint64_t lastCommon(BranchId a, BranchId b) const;
-    // Whether `id` is `ancestor`, or was forked from it, at any remove.
-    bool descends(BranchId id, BranchId ancestor) const;
 
 private:
     Branch* held(BranchId id);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/sprites.h"
 
+#include "raftcore/analysis/index/samples.h"
+
 #include <QPainter>
 #include <QPolygonF>
 
@@ -44,24 +46,8 @@ QPolygonF diamond(double r)
 
 bool pointsSomewhere(MessageKind kind)
 {
-    switch (kind) {
-    case MessageKind::RequestVote:
-    case MessageKind::VoteAccepted:
-    case MessageKind::VoteRejected:
-    case MessageKind::PreVote:
-    case MessageKind::PreVoteAccepted:
-    case MessageKind::PreVoteRejected:
-    case MessageKind::TimeoutNow: return true;
-    case MessageKind::AppendEntries:
-    case MessageKind::Heartbeat:
-    case MessageKind::EntriesAccepted:
-    case MessageKind::EntriesRejected:
-    case MessageKind::InstallSnapshot:
-    case MessageKind::SnapshotReceived:
-    case MessageKind::Forward:
-    case MessageKind::ForwardResult: return false;
-    }
-    return false;
+    const raft::index::Traffic traffic = raft::index::trafficOf(kind);
+    return traffic == raft::index::Traffic::Votes || traffic == raft::index::Traffic::VoteReplies;
 }
 
 void drawPacketShape(QPainter& painter, MessageKind kind, const QColor& color, const QColor& ground, double radius, double turn)

@@ -46,13 +46,6 @@ QString questionOf(const Offer& offer, const Preview& preview)
     return question.contains(QLatin1Char('{')) ? QString() : question;
 }
 
-int captionAt(const Story& story, std::uint64_t n)
-{
-    const auto behind = std::upper_bound(story.captions.begin(), story.captions.end(), n,
-                                         [](std::uint64_t at, const Caption& caption) { return at < caption.n; });
-    return static_cast<int>(behind - story.captions.begin()) - 1;
-}
-
 ScenarioList::ScenarioList(std::vector<Offer> offers, QObject* parent)
     : QAbstractListModel(parent), m_offers(grouped(std::move(offers))), m_found(m_offers.size())
 {

@@ -2,6 +2,7 @@
 #include "ui/scenarios/scorecard.h"
 
 #include "ui/scenarios/lessonbar.h"
+#include "ui/scenarios/sheet.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/plaintext.h"
@@ -29,13 +30,9 @@ QLabel* newLabel(const QString& text, const char* kind, QWidget* parent)
 ScoreCard::ScoreCard(ThemeManager& themes, QWidget& covered) : QScrollArea(&covered), m_themes(themes)
 {
     setObjectName(QStringLiteral("score"));
-    setFrameShape(NoFrame);
     setWidgetResizable(true);
     setFocusPolicy(Qt::NoFocus);
-    setAttribute(Qt::WA_NoMousePropagation); // The nodes lie beneath it.
-    setContextMenuPolicy(Qt::PreventContextMenu);
-    hide();
-    covered.installEventFilter(this);
+    makeCover(*this);
     connect(&themes, &ThemeManager::changed, this, &ScoreCard::refresh);
 }
 

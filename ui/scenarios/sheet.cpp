@@ -51,22 +51,27 @@ QFont fit(QTextDocument& page, QSizeF size, const Theme& theme)
 
 } // namespace
 
+void makeCover(QScrollArea& area)
+{
+    area.setFrameShape(QFrame::NoFrame);
+    area.setAttribute(Qt::WA_NoMousePropagation); // The nodes lie beneath it.
+    area.setContextMenuPolicy(Qt::PreventContextMenu);
+    area.hide();
+    area.parentWidget()->installEventFilter(&area);
+}
+
 Sheet::Sheet(ThemeManager& themes, QWidget& covered)
     : QScrollArea(&covered)
     , m_themes(themes)
     , m_text(new QLabel(this))
 {
     setObjectName(QStringLiteral("sheet"));
-    setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidget(m_text);
-    setAttribute(Qt::WA_NoMousePropagation); // The nodes lie beneath it.
-    setContextMenuPolicy(Qt::PreventContextMenu);
     m_text->setTextFormat(Qt::RichText);
     m_text->setWordWrap(true);
     m_text->setAlignment(Qt::AlignTop);
-    hide();
-    covered.installEventFilter(this);
+    makeCover(*this);
     connect(&themes, &ThemeManager::changed, this, &Sheet::refresh);
 }
 

@@ -14,6 +14,9 @@ class ThemeManager;
 
 namespace ui::scenarios {
 
+// Prepares an area to lie over its parent, whose events it then filters. It is hidden at first.
+void makeCover(QScrollArea& area);
+
 // The lists that a lesson shows in the place of its picture, such as the rules on one page. It covers its parent.
 class Sheet : public QScrollArea {
 public:

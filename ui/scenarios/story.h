@@ -64,9 +64,6 @@ struct Story {
     friend bool operator==(const Story&, const Story&) = default;
 };
 
-// The last caption at or before event n; −1 = none yet.
-int captionAt(const Story& story, std::uint64_t n);
-
 // What a scenario is about; in the order in which the gallery shows them.
 enum class Group : std::uint8_t { Elections, Logs, Safety, Members, Clients, Disturbances, Others };
 

@@ -8,8 +8,6 @@
 
 namespace ui::spacetime {
 
-inline constexpr int markKinds = 23;
-
 // Where a mark stands, so that what happens at the same instant can be told apart: on the lane what the node is and
 // decides, below it what its log and its disk do, above it clients, snapshots and members.
 enum class MarkRow : std::uint8_t { On, Below, Above };

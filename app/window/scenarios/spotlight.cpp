@@ -112,9 +112,9 @@ void drawFirstValues(QPainter& painter, const NodeShape& node, const raft::trace
 {
     if (!node.up || values.empty())
         return;
+    constexpr qsizetype maxPairs = 2; // More would hide the node.
     QStringList pairs;
-    for (auto each = values.begin(); each != values.end() && pairs.size() < 2;
-         ++each) // More would hide the node.
+    for (auto each = values.begin(); each != values.end() && pairs.size() < maxPairs; ++each)
         pairs << QStringLiteral("%1 = %2").arg(ui::text::plain(each->first, 8),
                                                ui::text::plain(each->second, 8));
     const QString text = pairs.join(QLatin1String(", "));

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/decisionchecks.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/reasons.h"
+#include "raftcore/analysis/narration/teller.h"
 #include "raftcore/trace/observe/messages.h"
 
 #include <algorithm>
@@ -94,9 +95,8 @@ private:
     [[nodiscard]] const Event& first() const { return m_events.front(); }
     [[nodiscard]] bool findsNodeDown() const
     {
-        return std::ranges::any_of(all<Responded>(), [](const Responded* reply) {
-            return reply->why && std::holds_alternative<why::NodeDown>(*reply->why);
-        });
+        return std::ranges::any_of(all<Responded>(),
+                                   [](const Responded* reply) { return ui::findsNodeDown(*reply); });
     }
     [[nodiscard]] bool isHeadline(const Event& event) const
     {

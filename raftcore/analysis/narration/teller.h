@@ -5,6 +5,11 @@
 
 namespace ui {
 
+inline bool findsNodeDown(const raft::trace::Responded& reply)
+{
+    return reply.why && std::holds_alternative<raft::why::NodeDown>(*reply.why);
+}
+
 // Makes the sentence of one event. For Narrator::tell().
 class Teller {
     RAFT_TR_CONTEXT(ui::Narrator)

@@ -30,11 +30,6 @@ Text nameOfClient(const std::string& client)
     return client == "you" ? Narrator::tr("you", "a client in quotes: “replies to …”, “receives a request from …”") : text::plain(client, 40);
 }
 
-bool findsNodeDown(const Responded& reply)
-{
-    return reply.why && std::holds_alternative<why::NodeDown>(*reply.why);
-}
-
 Citation citationOfRead(ReadMode mode)
 {
     switch (mode) {

@@ -120,7 +120,7 @@ class BrowserTest(unittest.TestCase):
         WebDriverWait(self.browser, 60, 0.05).until(lambda _: condition())
 
     def open(self, page, link="", ready="#player:not([hidden]) .node"):
-        """Loads the page anew. All pages share one storage, as on one site."""
+        """Loads the page again. All pages share one storage, as on one site."""
         path = self.folder / f"{hash(page)}.html"
         if not path.exists():
             path.write_text(page, encoding="utf-8")

@@ -139,8 +139,6 @@ private Q_SLOTS:
         QCOMPARE(family.tree.rows(), expected);
         QCOMPARE(family.tree.current(), family.first);
         QCOMPARE(family.tree.find(family.late)->name, QStringLiteral("Branch 1"));
-        QVERIFY(family.tree.descends(family.grandchild, family.first));
-        QVERIFY(!family.tree.descends(family.grandchild, family.late));
     }
 
     void whatTwoBranchesHaveInCommonEndsAtTheFirstForkBetweenThem()

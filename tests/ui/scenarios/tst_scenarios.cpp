@@ -227,17 +227,6 @@ private Q_SLOTS:
         QCOMPARE(gallery.current(), 0);
     }
 
-    void theCaptionOfAnEventIsTheLastBeforeIt()
-    {
-        const Story told = story();
-        QCOMPARE(captionAt(told, 0), -1);
-        QCOMPARE(captionAt(told, 9), -1);
-        QCOMPARE(captionAt(told, 10), 0);
-        QCOMPARE(captionAt(told, 29), 1);
-        QCOMPARE(captionAt(told, 1'000), 2);
-        QCOMPARE(captionAt(Story{}, 5), -1);
-    }
-
     void theGalleryGivesTheScenarioAndTheVariantThatWereChosen()
     {
         ui::ThemeManager themes;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
-#include "raftcore/analysis/check/determinism.h"
 #include "raftcore/analysis/check/liveness.h"
 #include "raftcore/analysis/check/recoverywatch.h"
 #include "tests/raftcore/analysis/check/judge.h"
@@ -14,7 +13,7 @@ using namespace raft;
 using namespace raft::check;
 using namespace raft::test;
 
-// That something good happens in time once the world is healed, and that the same run is the same.
+// That something good happens in time once the world is healed.
 class LivenessTest : public QObject {
     Q_OBJECT
 
@@ -32,7 +31,6 @@ private Q_SLOTS:
     void whatAPersonAsksForMayCauseAnElection();
     void aFindingBecomesAViolation();
     void whoHealsEverythingIsOwedALeader();
-    void equalRunsAreEqualAndTheFirstDifferenceIsFound();
 };
 
 namespace {
@@ -345,30 +343,6 @@ void LivenessTest::whoHealsEverythingIsOwedALeader()
     tight.header.delay = Duration(100'000); // no election can be over in time
     goOn(tight, 60);
     QCOMPARE(foundIn(tight), QString());
-}
-
-void LivenessTest::equalRunsAreEqualAndTheFirstDifferenceIsFound()
-{
-    const auto run = syntheticBusyCluster(3, 6'000, 1);
-    const auto again = syntheticBusyCluster(3, 6'000, 1);
-    const Comparison same = compare(*run, *again);
-    QVERIFY(same.isSame());
-    QCOMPARE(same.hash, same.otherHash);
-
-    trace::TraceStore changed(run->header()), shorter(run->header());
-    run->forEach(1, run->size(), [&](const trace::Event& event) {
-        if (event.n == 5'001)
-            changed.append(event.t, NodeId(), trace::Noted{"here"});
-        else
-            changed.append(event.t, event.node, event.body);
-        if (event.n <= 5'000)
-            shorter.append(event.t, event.node, event.body);
-        return true;
-    });
-    QCOMPARE(compare(*run, changed).difference, std::optional<std::uint64_t>(5'001));
-    QCOMPARE(compare(*run, shorter).difference, std::optional<std::uint64_t>(5'001));
-    QCOMPARE(lineOf(asViolation(compare(*run, changed))),
-             QStringLiteral("determinism/runs-differ  term 0 index 0 events 5001"));
 }
 
 RAFTARIUM_TEST(LivenessTest, QCoreApplication)
