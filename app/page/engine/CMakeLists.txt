@@ -16,7 +16,7 @@ endfunction()
 engine_unit(runs text files wire network trace observe node cluster cluster_cold)
 engine_unit(analysis check index narration position why)
 engine_unit(sequence sequence)
-engine_unit(teaching scenario harm course page)
+engine_unit(teaching scenario harm course page page_cold)
 
 raftarium_program(engine.wasm SOURCES exports.cpp LINK webassembly_engine)
 target_link_options(engine.wasm PRIVATE -mexec-model=reactor)

@@ -20,7 +20,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace raft::page {
@@ -378,7 +380,7 @@ private:
         }
         Value::Members parts({{"times", std::exchange(m_times, {})},
                               {"events", std::exchange(m_events, {})},
-                              {"texts", std::exchange(m_texts, {})},
+                              {"texts", std::exchange(m_newTexts, {})},
                               {"nodes", nodes},
                               {"packets", m_packets.take()},
                               {"open", open.take()},
@@ -415,12 +417,15 @@ private:
         const NodeState* node = m_state.node(id);
         return node != nullptr ? node - m_state.nodes.data() : -1;
     }
-    std::int64_t textOf(const Text& text)
+    std::int64_t textOf(std::string_view text)
     {
-        const auto [place, isNew] = m_textPlaces.try_emplace(text.toStdString(), std::ssize(m_textPlaces));
-        if (isNew)
-            m_texts.push_back(text);
-        return place->second;
+        if (const auto known = m_textPlaces.find(text); known != m_textPlaces.end())
+            return known->second;
+        const std::int64_t place = std::ssize(m_texts);
+        const std::string_view kept = m_texts.emplace_back(text);
+        m_textPlaces.emplace(kept, place);
+        m_newTexts.push_back(kept);
+        return place;
     }
 
     void narrate(const trace::Event& event)
@@ -684,8 +689,9 @@ private:
     bool m_hasUntoldCommand = false;
     std::int64_t m_overwriteFrame = -1;
     Row m_times, m_events, m_shotAt;
-    TextList m_texts;
-    std::map<std::string, std::int64_t> m_textPlaces;
+    std::deque<std::string> m_texts; // They never move, because the next two members point into them.
+    std::vector<std::string_view> m_newTexts;
+    std::unordered_map<std::string_view, std::int64_t> m_textPlaces;
     std::uint64_t m_shotEvent = 0;
 };
 

@@ -21,21 +21,22 @@ public:
     void add(std::int64_t frame, Row row)
     {
         row.insert(row.begin(), frame - std::exchange(m_frame, frame));
-        m_rows.push_back(std::move(row));
+        m_rows.emplace_back(row);
     }
     // Returns whether the value is new.
     bool set(std::int64_t frame, const Row& value)
     {
-        const bool isNew = std::exchange(m_last, value) != value;
-        if (isNew)
-            add(frame, value);
-        return isNew;
+        if (m_last == value)
+            return false;
+        m_last = value;
+        add(frame, value);
+        return true;
     }
     [[nodiscard]] bool isSet() const { return m_last.has_value(); }
     Value take() { return std::exchange(m_rows, {}); }
 
 private:
-    std::vector<Row> m_rows;
+    Values m_rows;
     std::optional<Row> m_last;
     std::int64_t m_frame = 0;
 };

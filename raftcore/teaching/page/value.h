@@ -16,31 +16,19 @@ public:
     Value(bool truth) : m_json(truth ? "true" : "false") { }
     Value(std::integral auto number) : m_json(std::to_string(number)) { }
     Value(Duration time) : Value(time.count()) { }
-    Value(std::string_view text)
-        : m_json(trace::serialized(
-              trace::Json(rapidjson::StringRef(text.empty() ? "" : text.data(), text.size()))))
-    { }
+    Value(std::string_view text);
     Value(const char* text) : Value(std::string_view(text)) { }
     Value(const std::string& text) : Value(std::string_view(text)) { }
     Value(const Text& text) : Value(text.toStdString()) { }
     template <class Item>
     Value(const std::vector<Item>& items) : m_json("[")
     {
-        for (const auto& item : items)
-            m_json.append(m_json.size() > 1 ? "," : "").append(Value(item).m_json);
+        for (const Item& item : items)
+            addItem(item);
         m_json += ']';
     }
 
-    static Value object(const Members& members)
-    {
-        std::string json = "{";
-        for (const auto& [name, value] : members)
-            json.append(json.size() > 1 ? "," : "")
-                .append(Value(name).m_json)
-                .append(":")
-                .append(value.m_json);
-        return verbatim(json + '}');
-    }
+    static Value object(const Members& members);
     static Value verbatim(std::string json)
     {
         Value value;
@@ -51,6 +39,8 @@ public:
     [[nodiscard]] const std::string& json() const { return m_json; }
 
 private:
+    void addItem(const Value& item);
+
     std::string m_json = "null";
 };
 
