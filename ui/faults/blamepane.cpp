@@ -103,7 +103,8 @@ std::vector<BlamePane::Line> BlamePane::linesOf(const raft::index::Cost& row)
     const why::Hypothesis hypothesis = why::hypothesisOfPeriod(evidence, row);
     if (hypothesis.suspects.empty())
         return {{Kind::Remark, tr("No fault acted in or near this period.")}};
-    const why::Proof proof = m_proofs.proofOf(hypothesis, m_session.trace(), nullptr, m_session.isRunning());
+    const why::Proof proof =
+        m_proofs.proofOf(hypothesis, m_session.siblingHistory(), nullptr, m_session.isRunning());
     if (!proof.obstacle.isEmpty())
         return {{Kind::Remark, proof.obstacle}};
     std::vector<Line> lines;

@@ -9,20 +9,14 @@
 
 namespace ui {
 
-struct ProofQueue::Source {
-    std::shared_ptr<const raft::trace::TraceStore> run;
-    why::Reruns reruns{*run};
-};
-
 void ProofQueue::clear()
 {
     m_job.cancel();
     m_known.clear();
-    m_source.reset();
+    m_reruns.reset();
 }
 
-why::Proof ProofQueue::proofOf(const why::Hypothesis& hypothesis,
-                               const std::shared_ptr<const raft::trace::TraceStore>& run,
+why::Proof ProofQueue::proofOf(const why::Hypothesis& hypothesis, const raft::trace::History& run,
                                const raft::cluster::LabOptions* ofProgram, bool isMoving)
 {
     const auto known = std::ranges::find(m_known, hypothesis, &std::pair<why::Hypothesis, why::Proof>::first);
@@ -40,20 +34,19 @@ why::Proof ProofQueue::proofOf(const why::Hypothesis& hypothesis,
     return {{}, tr("Looking for the cause in the Lab…").toStdString()};
 }
 
-void ProofQueue::check(const why::Hypothesis& hypothesis,
-                       const std::shared_ptr<const raft::trace::TraceStore>& run,
+void ProofQueue::check(const why::Hypothesis& hypothesis, const raft::trace::History& run,
                        const raft::cluster::LabOptions* ofProgram)
 {
     // The thread has a copy, because the cluster may be closed meanwhile.
     const auto lab = ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
-    if (!m_source || m_source->run != run)
-        m_source = std::make_shared<Source>(run);
+    if (!m_reruns || &m_reruns->run() != &run.store())
+        m_reruns = std::make_shared<why::Reruns>(run);
     m_job.start(
-        [this, hypothesis, source = m_source, lab](const raft::Job::Context& job) -> raft::Job::Callback {
+        [this, hypothesis, reruns = m_reruns, lab](const raft::Job::Context& job) -> raft::Job::Callback {
             QElapsedTimer timer;
             timer.start();
             const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
-            const auto proof = why::prove(hypothesis, source->reruns, isWanted, lab.get());
+            const auto proof = why::prove(hypothesis, *reruns, isWanted, lab.get());
             if (!proof)
                 return {};
             return [this, hypothesis, proof, took = timer.elapsed()] {

@@ -90,7 +90,7 @@ void WhyView::refresh(bool anew)
         evidence.isOfWholeRun = !m_session.hasCluster() && m_session.playhead() >= m_session.expectedEnd();
         const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
-        evidence.prover = [&](const why::Hypothesis& hypothesis) { return m_proofs.proofOf(hypothesis, m_session.trace(), ofProgram, m_session.isRunning()); };
+        evidence.prover = [&](const why::Hypothesis& hypothesis) { return m_proofs.proofOf(hypothesis, m_session.siblingHistory(), ofProgram, m_session.isRunning()); };
         why::Explanation told = why::explain(evidence, m_session.selected(), m_chosen ? why::Choice(*m_chosen) : why::Choice(), why::diagnoser().answer);
         if (ofProgram && !told.questions.empty())
             why::diagnoser().addCauses(evidence, told.answer);

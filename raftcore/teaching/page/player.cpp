@@ -233,6 +233,7 @@ private:
         m_camera.reset();
         m_run.lab = std::move(lab);
         m_history = std::make_unique<trace::History>(m_run.lab->trace());
+        m_prover = ui::why::proverFor(*m_history);
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
         m_failsByWaiting.reset();
         m_news = {};
@@ -551,7 +552,7 @@ private:
     {
         const index::RunIndex& index = m_camera->indexOfRun();
         ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
-        evidence.prover = ui::why::proverFor(events());
+        evidence.prover = std::ref(m_prover);
         evidence.isOfWholeRun = request.time() >= events().lastTime();
         const auto [questions, told] = ui::why::explain(evidence, request.subject(),
                                                         static_cast<std::size_t>(request.number("question")));
@@ -731,6 +732,8 @@ private:
     std::uint64_t m_ownFrom = 0; // Earlier commands cannot be undone.
     std::unique_ptr<Camera> m_camera;
     std::unique_ptr<trace::History> m_history;
+    ui::why::Prover
+        m_prover; // It keeps its checkpoints and proofs, because an open Why is asked at every step.
     std::unique_ptr<course::GoalTracker> m_tracker;
     ui::scene::NewsReader m_news;
     ui::scene::VoteTable m_knownVotes;                             // for See as

@@ -295,6 +295,32 @@ class Engine(CourseTest):
         self.choose(f"Restart {killed}", "#answer")
         self.play_until(lambda: self.with_role("leader"))
 
+    def test_why_answers_the_same_whatever_was_asked_before(self):
+        self.open(self.course, "nodes=3&rules=basic&seed=1")
+        script = """const [asksEarlier] = arguments;
+        const at = time => ({time, event: Number.MAX_SAFE_INTEGER, question: 0});
+        const suffer = (verb, time) => {
+          engine.call("advance", {time});
+          for (const node of ["leader", "S2", "S3"])
+            engine.call("give", {...at(time), command: JSON.stringify({do: verb, node})});
+        };
+        engine.call("cluster", {nodes: 3, seed: 1, rules: "basic"});
+        if (asksEarlier) {
+          suffer("pause", 1e6);
+          engine.call("advance", {time: 2e6});
+          engine.call("why", at(2e6));
+          engine.call("cluster", {nodes: 3, seed: 1, rules: "basic"});
+        }
+        suffer("kill", 2e6);
+        for (const time of [3e6, 4e6]) {
+          engine.call("advance", {time});
+          if (asksEarlier) engine.call("why", at(time));
+        }
+        return engine.call("why", at(4e6)).reasons.map(reason => reason.text).join()"""
+        answer = self.script(script, False)
+        self.assertRegex(answer, "Checked in the Lab: .*crash")
+        self.assertEqual(self.script(script, True), answer)
+
     def test_no_control_moves_when_it_is_used(self):
         self.open(self.course)
         for size in ((1024, 700), (390, 844)):

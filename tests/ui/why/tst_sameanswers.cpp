@@ -156,10 +156,11 @@ private Q_SLOTS:
         whyruns::firstAnswer(*store, ui::indexOf(*store), trace::History(store).stateAt(2s), 2s, {}, keep);
         ui::why::Hypothesis early = hypothesis;
         early.symptom.from = early.symptom.until = 1050ms; // Nothing waits yet.
+        const trace::History history(store);
         ui::ProofQueue queue;
-        QTRY_VERIFY(queue.proofOf(early, store, nullptr, isMoving).obstacle.isEmpty());
-        QVERIFY(queue.proofOf(early, store, nullptr, isMoving).cures.empty());
-        QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(hypothesis, store, nullptr, isMoving).cures.size(), 1U,
+        QTRY_VERIFY(queue.proofOf(early, history, nullptr, isMoving).obstacle.isEmpty());
+        QVERIFY(queue.proofOf(early, history, nullptr, isMoving).cures.empty());
+        QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(hypothesis, history, nullptr, isMoving).cures.size(), 1U,
                                   60'000);
     }
 };
