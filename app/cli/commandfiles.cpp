@@ -77,6 +77,14 @@ bool isForced(const QCommandLineParser& line)
     return line.isSet(QStringLiteral("force"));
 }
 
+QString unusedName(const QString& stem, const QString& suffix)
+{
+    QString name = stem + suffix;
+    for (int copy = 2; QFileInfo::exists(name) || QFileInfo(name).isSymLink(); ++copy)
+        name = stem + u'-' + QString::number(copy) + suffix;
+    return name;
+}
+
 void CommandFiles::addInput(const std::string& path)
 {
     if (path.empty())

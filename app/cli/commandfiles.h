@@ -21,6 +21,9 @@ namespace cli {
 app::Option forceOption();
 bool isForced(const QCommandLineParser& line);
 
+// A name that a command chooses itself never replaces a file: "found-3.json", or else "found-3-2.json" and so on.
+QString unusedName(const QString& stem, const QString& suffix);
+
 // A file that an output would replace.
 struct ExistingFile {
     std::string path;

@@ -305,7 +305,7 @@ void tellViolation(Terminal& terminal, const soak::Found& found, const std::vect
 // As a scenario, which is tried at once: whoever opens the file must see what was found.
 int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& hit)
 {
-    const QString path = arguments.scenario.isEmpty() ? QStringLiteral("found-%1.json").arg(hit.seed) : arguments.scenario;
+    const QString path = arguments.scenario.isEmpty() ? unusedName(QStringLiteral("found-%1").arg(hit.seed), QStringLiteral(".json")) : arguments.scenario;
     const auto scenario = soak::asScenario(hit.of, hit.outcome, arguments.goal ? &*arguments.goal : nullptr);
     if (const auto saved = raft::scenario::save(path.toStdString(), scenario); !saved) {
         Terminal::problem(QString::fromStdString(saved.error().message));

@@ -170,6 +170,15 @@ class Protection(unittest.TestCase):
         for _ in range(2):
             self.writes("grade e01 handed --csv handed/grades", "handed/grades")
 
+    def test_a_name_that_a_command_chooses_replaces_nothing(self):
+        for line in ("soak --nodes 3 --for 5s --seeds 11-11 --rule-off electionRestriction --no-shrink",
+                     "search 'no leader for 100ms' --for 1s --seeds 1 --no-shrink"):
+            first = self.folder / re.search(r"found-\d+\.json", run(self.folder, line).stdout).group()
+            first.write_text(LESSON)
+            self.assertIn(f"scenario run {first.stem}-2.json", run(self.folder, line).stdout)
+            self.assertEqual(first.read_text(), LESSON)
+            self.assertEqual(run(self.folder, f"scenario run {first.stem}-2.json").returncode, 0)
+
     def test_a_missing_input_fails_before_anything_is_written(self):
         (self.folder / "grades.csv").write_text("file,student,result\n")
         saving = "--pattern 'leader: {node} rules {term}' --save-patterns"

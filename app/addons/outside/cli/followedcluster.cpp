@@ -2,10 +2,9 @@
 #include "app/addons/outside/cli/followedcluster.h"
 
 #include "app/addons/outside/diagnosis/failure.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/summary.h"
 #include "raftcore/analysis/index/indexer.h"
-
-#include <QFileInfo>
 
 namespace cli {
 
@@ -53,10 +52,7 @@ Diagnosis diagnoseEnded(const raft::trace::TraceStore& run)
 QString unusedRecordingName(QString title)
 {
     title.removeIf([](QChar c) { return !c.isLetterOrNumber() && c != u'-'; });
-    QString name = title + QStringLiteral(".raftlog.gz");
-    for (int k = 2; QFileInfo::exists(name); ++k)
-        name = QStringLiteral("%1-%2.raftlog.gz").arg(title).arg(k);
-    return name;
+    return unusedName(title, QStringLiteral(".raftlog.gz"));
 }
 
 } // namespace cli
