@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/meanings.h"
+#include "raftcore/analysis/position/pasted.h"
 #include "raftcore/analysis/position/rowreader.h"
 #include "raftcore/text/ascii.h"
 #include "raftcore/trace/clusterstate.h"
@@ -110,7 +111,7 @@ bool hasTwoCommandsInLine(Tokens tokens)
 
 std::optional<std::size_t> Reading::find(std::string_view nameOrLabel) const
 {
-    const std::string wanted = toAsciiLower(nameOrLabel);
+    const std::string wanted = toAsciiLower(plainTextOf(nameOrLabel));
     for (const bool byLabel : {true, false}) {
         for (std::size_t i = 0; i < labels.size() && !wanted.empty(); ++i) {
             if (toAsciiLower(byLabel ? labels[i] : idOf(i).toString()) == wanted)
@@ -120,11 +121,12 @@ std::optional<std::size_t> Reading::find(std::string_view nameOrLabel) const
     return std::nullopt;
 }
 
-Result<Reading> readPosition(std::string_view text)
+Result<Reading> readPosition(std::string_view pasted)
 {
-    if (text.size() > maxTextBytes)
+    if (pasted.size() > maxTextBytes)
         return tooLarge(PositionTr::tr("the text has more than %1 bytes").arg(Text::grouped(maxTextBytes)));
-    const bool hasListOfPairs = text.find("[(") != std::string_view::npos;
+    const std::string text = plainTextOf(pasted);
+    const bool hasListOfPairs = text.contains("[(");
     Result<Reading> reading = readTokens(tokensOf(text), hasListOfPairs);
     if (reading)
         return reading;

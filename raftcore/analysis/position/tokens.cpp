@@ -56,17 +56,17 @@ bool isRuleOfTable(std::string_view line)
 
 TokenKind kindOfCharacter(char32_t character)
 {
-    for (const auto& [characters, kind] : {std::pair(U"\n\r\v/|;\uFF1B\u2028", TokenKind::Break),
+    for (const auto& [characters, kind] : {std::pair(U"\n\r\v/|;\u2028", TokenKind::Break),
                                            {U"-_\u2013\u2014\u2212\u2205", TokenKind::Empty},
-                                           {U"?\uFF1F", TokenKind::Unknown},
-                                           {U":=\uFF1A", TokenKind::Colon},
-                                           {U",\uFF0C\u3001", TokenKind::Comma},
-                                           {U"[({<\uFF08\u27E8", TokenKind::Open},
-                                           {U"])}>\uFF09\u27E9", TokenKind::Close}}) {
+                                           {U"?", TokenKind::Unknown},
+                                           {U":=", TokenKind::Colon},
+                                           {U",", TokenKind::Comma},
+                                           {U"[({<\u27E8", TokenKind::Open},
+                                           {U"])}>\u27E9", TokenKind::Close}}) {
         if (isOneOf(character, characters))
             return kind;
     }
-    if (character <= ' ' || isOneOf(character, U"\"`\u201C\u201D\u00A0\u2009\u200B\u202F\u3000\uFEFF\u2022"))
+    if (character <= ' ' || isOneOf(character, U"\"`\u201C\u201D\uFEFF\u2022"))
         return TokenKind::Space;
     return TokenKind::Word;
 }
