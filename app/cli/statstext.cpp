@@ -6,6 +6,7 @@
 #include "app/support/console.h"
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/narration/electionwords.h"
+#include "raftcore/analysis/narration/logtimes.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/outagewords.h"
@@ -25,6 +26,7 @@ using raft::index::Durations;
 using raft::index::PacketFates;
 using raft::index::Statistics;
 using raft::trace::Known;
+using raft::trace::LogClock;
 using namespace ui;
 
 namespace {
@@ -33,13 +35,15 @@ struct StatsTr {
     Q_DECLARE_TR_FUNCTIONS(cli::stats)
 };
 
-QString spread(const Durations& durations)
+QString spread(const Durations& durations, LogClock clock = LogClock::Fine)
 {
     if (durations.count() == 0)
         return QStringLiteral("–");
-    return StatsTr::tr("p50 %1, p95 %2, p99 %3, max %4")
-        .arg(text::duration(durations.percentile(50)), text::duration(durations.percentile(95)), text::duration(durations.percentile(99)),
-             text::duration(durations.max()));
+    const auto at = [&](int percent) { return text::duration(durations.percentile(percent), clock); };
+    const QString longest = text::duration(durations.max(), clock);
+    if (clock != LogClock::Fine && QString(text::duration(durations.min(), clock)) == longest)
+        return longest;
+    return StatsTr::tr("p50 %1, p95 %2, p99 %3, max %4").arg(at(50), at(95), at(99), longest);
 }
 
 QString fates(const PacketFates& packets)
@@ -53,9 +57,12 @@ QString fates(const PacketFates& packets)
     return lost.isEmpty() ? sums : StatsTr::tr("%1 (%2)").arg(sums, lost.join(QStringLiteral(", ")));
 }
 
-QJsonObject asJson(const Durations& durations)
+QJsonObject asJson(const Durations& durations, LogClock clock = LogClock::Fine)
 {
-    const auto us = [](raft::Duration d) { return static_cast<qint64>(d.count()); };
+    const auto us = [clock](raft::Duration d) {
+        const raft::Duration known = clock == LogClock::Fine ? d : std::chrono::round<std::chrono::seconds>(d);
+        return clock == LogClock::None ? QJsonValue() : QJsonValue(static_cast<qint64>(known.count()));
+    };
     return {{QStringLiteral("count"), static_cast<qint64>(durations.count())},
             {QStringLiteral("minUs"), us(durations.min())},
             {QStringLiteral("p50Us"), us(durations.percentile(50))},
@@ -101,7 +108,7 @@ QString electionCounts(const raft::index::RunIndex& run)
 
 } // namespace
 
-QString toText(const raft::index::RunIndex& run, raft::Duration deadline)
+QString toText(const raft::index::RunIndex& run, raft::Duration deadline, LogClock clock)
 {
     const Statistics s = run.statistics();
     QStringList lines = rulesWereOffBanner(s.rulesOff);
@@ -110,15 +117,18 @@ QString toText(const raft::index::RunIndex& run, raft::Duration deadline)
     // In a log, a zero only means that no line has told of a term or a stop.
     const bool isOfLog = run.isOfLog();
     const auto termOf = [isOfLog](raft::Term term) { return isOfLog && term.isZero() ? StatsTr::tr("unknown") : QString(text::of(term)); };
-    const auto downtime = [&](raft::Duration time) { return isOfLog && time == raft::Duration::zero() ? StatsTr::tr("unknown") : known(Known::Faults, text::duration(time)); };
-    add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
+    const auto lasted = [clock](raft::Duration time) { return text::duration(time, time == raft::Duration::zero() ? LogClock::Fine : clock); };
+    const auto downtime = [&](raft::Duration time) { return isOfLog && time == raft::Duration::zero() ? StatsTr::tr("unknown") : known(Known::Faults, lasted(time)); };
+    if (clock != LogClock::Fine)
+        lines << QString(text::limitOf(clock));
+    add(StatsTr::tr("Events"), clock == LogClock::None ? QString(text::of(s.events)) : StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), lasted(s.span())));
     add(StatsTr::tr("Outages"), run.knowsOutages() ? QString(ui::why::outageTotals(run.timeline().outages(), s.last)) : StatsTr::tr("unknown"));
     add(StatsTr::tr("Terms"), known(Known::Terms, termOf(s.highestTerm)));
     add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run)));
     add(StatsTr::tr("Candidacies"), known(Known::Roles, !run.knows(Known::Reasons) ? QString(text::of(s.elections.campaigns)) : StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
-    add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
+    add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations, clock)));
     add(run.knows(Known::Messages) ? StatsTr::tr("Without a leader") : StatsTr::tr("No known leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
-                                    .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless))));
+                                    .arg(lasted(s.leaderless), lasted(s.longestLeaderless))));
     add(StatsTr::tr("No leader with quorum"), s.unavailable ? StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.unavailable->times))
                                                              .arg(text::duration(s.unavailable->total), text::duration(s.unavailable->longest))
                                                        : StatsTr::tr("unknown"));
@@ -158,24 +168,24 @@ QString toText(const raft::index::RunIndex& run, raft::Duration deadline)
     lines << QString() << StatsTr::tr("Leaders");
     std::set<raft::NodeId> lostSightOf; // The log shows a later leader, but not what became of these.
     for (const raft::index::Reign& reign : s.reigns) {
-        QString end = reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end");
+        QString end = reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to, clock)) : StatsTr::tr("until the end");
         if (isOfLog && !reign.to && &reign != &s.reigns.back()) {
             end = StatsTr::tr("to an unknown time");
             lostSightOf.insert(reign.leader);
         }
-        lines << StatsTr::tr("  term %1: %2 from %3 %4").arg(termOf(reign.term), text::of(reign.leader), text::clock(reign.from), end);
+        lines << StatsTr::tr("  term %1: %2 from %3 %4").arg(termOf(reign.term), text::of(reign.leader), text::clock(reign.from, clock), end);
     }
     lines << QString() << StatsTr::tr("Nodes");
     for (const raft::index::NodeStatistics& node : s.nodes) {
         lines << StatsTr::tr("  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8")
                      .arg(text::of(node.node), termOf(node.term), known(Known::Commits, text::of(node.commitIndex)),
-                          lostSightOf.contains(node.node) ? StatsTr::tr("unknown") : QString(text::duration(node.leading)),
+                          lostSightOf.contains(node.node) ? StatsTr::tr("unknown") : QString(lasted(node.leading)),
                           downtime(node.down), downtime(node.paused), text::of(node.campaigns), isOfLog && node.starts == 1 ? StatsTr::tr("unknown") : QString(text::of(node.starts)));
     }
     return lines.join(QLatin1Char('\n'));
 }
 
-QString toJson(const raft::index::RunIndex& run, raft::Duration deadline)
+QString toJson(const raft::index::RunIndex& run, raft::Duration deadline, LogClock clock)
 {
     const Statistics s = run.statistics();
     QJsonObject kinds, packets;
@@ -212,7 +222,8 @@ QString toJson(const raft::index::RunIndex& run, raft::Duration deadline)
                           {QStringLiteral("electionsWon"), static_cast<qint64>(s.elections.won)},
                           {QStringLiteral("electionsFailed"), static_cast<qint64>(s.elections.failed)},
                           {QStringLiteral("splitVotes"), static_cast<qint64>(s.elections.splitVotes)},
-                          {QStringLiteral("electionDurations"), asJson(s.elections.durations)},
+                          {QStringLiteral("electionDurations"), asJson(s.elections.durations, clock)},
+                          {QStringLiteral("clock"), QLatin1String(clock == LogClock::Fine ? "fine" : clock == LogClock::None ? "none" : "whole-seconds")},
                           {QStringLiteral("leaderlessUs"), static_cast<qint64>(s.leaderless.count())},
                           {QStringLiteral("unavailableUs"), s.unavailable ? QJsonValue(static_cast<qint64>(s.unavailable->total.count())) : QJsonValue()},
                           {QStringLiteral("outages"), run.knowsOutages() ? QJsonValue(outagesAsJson(run)) : QJsonValue()},

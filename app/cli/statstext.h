@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/index/outcome.h"
+#include "raftcore/trace/logclock.h"
 
 #include <QStringList>
 
@@ -9,8 +10,8 @@
 
 namespace cli {
 
-QString toText(const raft::index::RunIndex& run, raft::Duration deadline);
-QString toJson(const raft::index::RunIndex& run, raft::Duration deadline);
+QString toText(const raft::index::RunIndex& run, raft::Duration deadline, raft::trace::LogClock clock);
+QString toJson(const raft::index::RunIndex& run, raft::Duration deadline, raft::trace::LogClock clock);
 
 struct ComparedRun {
     QString path;

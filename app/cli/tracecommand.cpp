@@ -56,6 +56,7 @@ void tellHistory(const raft::check::LinearizabilitySummary& history)
 
 // What one pass over a recording finds.
 struct Survey {
+    std::optional<raft::trace::LogClock> clock; // of an imported log, once its first note has been read
     raft::trace::Header header;
     std::string remark;
     raft::check::Verdict verdict;
@@ -114,6 +115,8 @@ std::optional<Survey> survey(const QString& path, Sought wanted)
                 checker->observe(event);
             if (indexer)
                 indexer->add(event);
+            if (!found.clock && found.header.isOfLog())
+                found.clock = raft::trace::logClockIn(event);
             if (found.events)
                 found.events->append(event);
             if (event.n % 4'096 == 0)
@@ -232,7 +235,7 @@ int stats(const app::CommandLine& command)
                               .arg(app::console::oneLine(QString::fromStdString(found->header.importedFrom))));
     if (!found->remark.empty())
         Terminal::problem(QString::fromStdString(found->remark));
-    printFigures(command, found->run, deadline);
+    printFigures(command, found->run, deadline, found->clock.value_or(raft::trace::LogClock::Fine));
     return 0;
 }
 

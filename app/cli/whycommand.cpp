@@ -9,6 +9,7 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "app/support/units.h"
+#include "raftcore/analysis/narration/logtimes.h"
 #include "raftcore/analysis/why/diagnoser.h"
 #include "raftcore/analysis/why/ending.h"
 #include "raftcore/analysis/why/programruns.h"
@@ -124,9 +125,14 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     if (arguments.at > run->lastTime() + raft::Duration(500)) // Times are printed to the millisecond.
         return whyError(
             Tr::tr("--at: the recording ends at %1").arg(QString(ui::text::clock(run->lastTime()))));
+    // In a log with whole seconds, "12 s" stands for all lines of that second.
+    std::optional<raft::Time> at = arguments.at;
+    if (at && raft::trace::logClockOf(*run) == raft::trace::LogClock::WholeSeconds)
+        at = std::min(run->lastTime(),
+                      *at + std::chrono::seconds(1) - *at % std::chrono::seconds(1) - raft::Duration(1));
     raft::trace::History history(run);
     const raft::trace::ClusterState& state =
-        arguments.at ? history.stateAt(*arguments.at) : history.stateAfter(ui::why::lastEventOfRun(*run));
+        at ? history.stateAt(*at) : history.stateAfter(ui::why::lastEventOfRun(*run));
     if (state.n == 0 || state.nodes.empty())
         return whyError(Tr::tr("nothing has happened yet at that time"));
     const auto subject = subjectOf(arguments, state);
@@ -134,7 +140,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
         return subject.error();
     const raft::index::RunIndex index = ui::indexOf(*run);
     ui::why::Memory memory;
-    ui::why::Evidence evidence(state, arguments.at.value_or(state.t), *run, index, &memory);
+    ui::why::Evidence evidence(state, at.value_or(state.t), *run, index, &memory);
     evidence.prover = ui::why::proverFor(history);
     evidence.isOfWholeRun = evidence.playhead >= run->lastTime();
     evidence.deadline = arguments.deadline;
@@ -160,8 +166,9 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
         return raft::Ok{};
     }
     QStringList lines = answerLines(answer, evidence);
-    lines.first() = Tr::tr("At %1: %2", "a time, a question")
-                        .arg(QString(ui::text::clock(evidence.playhead)), lines.first());
+    lines.first() =
+        Tr::tr("At %1: %2", "a time, a question")
+            .arg(QString(ui::text::clock(evidence.playhead, raft::trace::logClockOf(*run))), lines.first());
     print(lines.join(u'\n') + u'\n');
     return raft::Ok{};
 }

@@ -4,6 +4,7 @@
 #include "app/cli/tr.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/logtimes.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/diagnoser.h"
 #include "raftcore/analysis/why/programruns.h"
@@ -28,7 +29,8 @@ QString sourceOf(const Reason& reason, const ui::why::Evidence& evidence)
     if (reason.event == 0)
         return Tr::tr("state after event %1").arg(evidence.state.n);
     return Tr::tr("event %1 at %2")
-        .arg(QString::number(reason.event), ui::text::clock(evidence.timeOf(reason.event)));
+        .arg(QString::number(reason.event),
+             ui::text::clock(evidence.timeOf(reason.event), raft::trace::logClockOf(evidence.store)));
 }
 
 QString linksOf(const Reason& reason)

@@ -215,6 +215,18 @@ void Addresses::warnIn(Run& run) const
         if (warning != m_warnings.end() && std::ranges::count(run.warnings, warning->second) == 0)
             run.warnings.push_back(warning->second);
     }
+    // A lone writer is none of the nodes that it speaks of. With several, each may be one that another speaks of.
+    const std::set<NodeId> writers = writersOf(run.lines);
+    std::set<std::string> silent, withoutAddress;
+    for (const NodeId& node : run.nodes) {
+        if (writers.contains(node) != m_named.contains(node))
+            (writers.contains(node) ? withoutAddress : silent).insert(node.toString());
+    }
+    if (writers.size() > 1 && !silent.empty() && !withoutAddress.empty())
+        run.warnings.push_back(
+            files::ErrorText::tr(
+                "The log does not give the addresses of %1. They may be the same nodes as %2.")
+                .arg(firstOf(withoutAddress), firstOf(silent)));
     std::set<std::string> unknown;
     for (const Line& line : run.lines) {
         if (const auto found = m_peers.find(placeOf(line)); found != m_peers.end())

@@ -143,7 +143,7 @@ void inferTerms(Run& run, Term contested)
             run.mayBeMixed = run.mayBeMixed || line.term < node.changed || campaignsAgain;
             node.changed = line.term;
         }
-        if (line.meaning == Meaning::Vote && line.peer != line.node) {
+        if (line.meaning == Meaning::Vote && line.peer != line.node && !line.isPreVote) {
             Node& candidate = nodes[line.peer];
             if (line.term.isZero() && candidate.isCurrent && candidate.term >= node.term)
                 line.term = candidate.term;
@@ -282,7 +282,7 @@ void judgeRivals(Run& run, const Log& log, const Line* verdict)
         const bool bothHavePeers = circle.contains(first.node) && circle.contains(second.node);
         const bool isOneCluster = bothHavePeers
             ? circle[first.node] == circle[second.node]
-            : first.source.file == second.source.file && log.format != "etcd" && log.format != "hashicorp";
+            : first.source.file == second.source.file && !isFixedFormat(log.format);
         return first.evidence == Evidence::Proof && second.evidence == Evidence::Proof
             && first.context == second.context && isOneCluster
             && (log.format == "shiviz" || isOneRun(run, first, second)) && !startsAgain(run, first, second)
@@ -364,6 +364,18 @@ void warnOfDoubtfulNodes(Run& run)
                 "Lines such as line %1 have two readings: their node is either %2, as shown, or "
                 "%3. Add a pattern with {node} in the right place of “%4”.")
                 .arg(open->source.line, open->node.view(), open->otherReading.view(), open->words));
+    if (const auto quote = std::ranges::find_if(run.lines, &Line::mayQuote); quote != run.lines.end())
+        run.warnings.push_back(
+            files::ErrorText::tr("Lines such as line %1 seem to quote another node, so they change no role. "
+                                 "If they are about their writer, add a pattern.")
+                .arg(quote->source.line));
+    const auto hasNoWriter = [](const Line& line) { return line.hasFixedWords && line.node.isEmpty(); };
+    if (const auto orphan = std::ranges::find_if(run.lines, hasNoWriter); orphan != run.lines.end())
+        run.warnings.push_back(
+            files::ErrorText::tr(
+                "Lines such as line %1 do not say which server wrote them, so they are left out. "
+                "Give each server a file of its own.")
+                .arg(orphan->source.line));
 }
 
 void settleClaims(Log& log)
@@ -381,7 +393,8 @@ void settleClaims(Log& log)
             std::ranges::find_if(run.lines, [](const Line& line) { return !termWithRivals(line).isZero(); });
         const Term contested = verdict != run.lines.end() ? termWithRivals(*verdict) : Term();
         keepBestEvidence(run, best, contested);
-        dropLeftovers(run, earlier);
+        if (!isFixedFormat(log.format))
+            dropLeftovers(run, earlier);
         dropImpossibleTerms(run);
         inferTerms(run, contested);
         dropImpossibleTerms(run); // more elections have terms now

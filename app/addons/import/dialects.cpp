@@ -27,12 +27,12 @@ void giveToOnlyWriter(Lines& lines)
 {
     const std::set<NodeId> writers = writersOf(lines);
     for (Line& line : lines) {
-        if (writers.size() == 1 && line.node.isEmpty() && line.time && !line.isInterpreted)
+        if (writers.size() == 1 && line.node.isEmpty() && (line.time || line.hasFixedWords)
+            && !line.isInterpreted)
             line.node = *writers.begin();
         if (line.node.isEmpty() && !line.isInterpreted) {
-            line.meaning = Meaning::None;
-            line.term = Term();
-            line.ledUntilHere.reset();
+            line.forget();
+            line.peer = NodeId();
         }
     }
 }

@@ -12,6 +12,7 @@ public:
     EventWriter(const Run& run, const std::function<void(const Event&)>& take)
         : m_run(run)
         , m_take(take)
+        , m_writers(writersOf(run.lines))
         , m_facts(Configuration::ofVoters(run.nodes),
                   [this](const NodeId& node, EventBody body) { add(node, std::move(body)); })
     {
@@ -33,8 +34,14 @@ public:
         m_event.source = line.source;
         for (auto [each, end] = m_ends.equal_range(position); each != end; ++each)
             endMessage(each->second, line);
+        if (line.hasFixedWords && !line.peer.isEmpty() && !m_writers.contains(line.peer))
+            stateOfPeer(line);
+        if (line.reason)
+            m_reasons[line.node] = line.reason;
         if (!line.node.isEmpty())
             state(line);
+        if (givesRole(line) || line.meaning == Meaning::Denial)
+            m_reasons.erase(line.node);
         const bool isMessage = line.isExported && !line.peer.isEmpty()
             && (m_sends.contains(position) || m_ends.contains(position));
         if (!isMessage && line.meaning != Meaning::Ignored)
@@ -59,8 +66,22 @@ private:
         return rest.size() == line.words.size() ? line.words : line.words.substr(0, 5).append(rest);
     }
 
+    static void explain(EventBody& body, const Why& reason)
+    {
+        const auto* higher = std::get_if<why::HigherTerm>(&reason);
+        auto* change = std::get_if<RoleChanged>(&body);
+        auto* vote = std::get_if<VoteDecided>(&body);
+        if (higher != nullptr && change != nullptr && change->to == Role::Follower
+            && change->term == higher->messageTerm)
+            change->why = reason;
+        else if (higher == nullptr && vote != nullptr)
+            vote->why = reason;
+    }
+
     void add(const NodeId& node, EventBody body)
     {
+        if (const auto reason = m_reasons.find(node); reason != m_reasons.end())
+            explain(body, *reason->second);
         ++m_event.n;
         m_event.node = node;
         m_event.body = std::move(body);
@@ -78,6 +99,18 @@ private:
         const std::string cause = line.words.substr(line.words.rfind('(') + 1);
         add(line.node,
             PacketLost{id, lossCauseFromString(cause.substr(0, cause.size() - 1)).value_or(LossCause::Loss)});
+    }
+
+    // A node without lines of its own is known by its requests and replies in the lines of the others.
+    void stateOfPeer(const Line& line)
+    {
+        const Deriver::Node& peer = m_facts.node(line.peer);
+        const Term asked = line.candidatesTerm;
+        if (line.meaning == Meaning::VoteByPeer || line.meaning == Meaning::DenialByPeer)
+            m_facts.vote(line.peer, line.node, line.isPreVote ? Term() : line.term,
+                         line.meaning == Meaning::VoteByPeer, line.isPreVote);
+        else if (!asked.isZero() && (asked > peer.term || (peer.role == Role::Follower && !peer.votedFor)))
+            m_facts.role(line.peer, Role::Candidate, asked);
     }
 
     void state(const Line& line)
@@ -101,17 +134,27 @@ private:
             lead(line);
         } else if (meaning == Meaning::Candidate) {
             campaign(line);
+        } else if (meaning == Meaning::PreCandidate && (line.hasFixedWords || line.isNewCandidacy)
+                   && m_facts.node(id).role == Role::PreCandidate && line.term == m_facts.node(id).term) {
+            add(id,
+                RoleChanged{Role::PreCandidate, Role::PreCandidate, line.term,
+                            why::Unknown{}}); // the next round
         } else if (meaning == Meaning::Follower || meaning == Meaning::PreCandidate) {
             m_facts.role(id, meaning == Meaning::Follower ? Role::Follower : Role::PreCandidate, line.term);
         } else if ((meaning == Meaning::Vote || meaning == Meaning::Denial) && !line.peer.isEmpty()) {
-            m_facts.vote(id, line.peer, line.term, meaning == Meaning::Vote);
+            m_facts.term(id, line.term);
+            // An excerpt may begin after the candidacy.
+            if (line.hasFixedWords && line.peer == id && m_facts.node(id).role == Role::Follower)
+                m_facts.role(id, Role::Candidate, line.term);
+            m_facts.vote(id, line.peer, line.hasFixedWords ? line.candidatesTerm : line.term,
+                         meaning == Meaning::Vote, line.isPreVote);
         } else if (meaning == Meaning::Down) {
             m_facts.stop(id);
         } else if (meaning == Meaning::LogChange) {
             changeLog(line);
         } else if (line.term > m_facts.node(id).term) {
-            const bool asksForVotes =
-                meaning == Meaning::Send && kindOf(messageOf(line)) == MessageKind::RequestVote;
+            const bool asksForVotes = meaning == Meaning::Send && !line.isPreVote
+                && kindOf(messageOf(line)) == MessageKind::RequestVote;
             if (asksForVotes)
                 m_facts.role(id, Role::Candidate, line.term);
             m_facts.term(id, line.term);
@@ -192,11 +235,13 @@ private:
 
     const Run& m_run;
     const std::function<void(const Event&)>& m_take;
+    std::set<NodeId> m_writers;
     Event m_event;
     Deriver m_facts;
     std::multimap<std::size_t, std::size_t> m_sends, m_ends; // line → message
     std::map<std::size_t, PacketId> m_packets;               // by message
     std::set<NodeId> m_haveActed;                            // since they last started
+    std::map<NodeId, std::shared_ptr<const Why>> m_reasons;  // for each node's next denial or change of role
     NodeId m_termlessLeader;
 };
 

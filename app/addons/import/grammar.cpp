@@ -63,9 +63,9 @@ public:
             findStatus();
         settleSubject();
         m_result.showsLeader = m_result.peer != Sentence::none && m_text.contains(leading);
-        if (m_result.node == Sentence::none && m_result.meaning != Meaning::None
+        if (m_result.node == Sentence::none && m_result.meaning == Meaning::Candidate
             && m_result.evidence >= Evidence::Change)
-            guessNode();
+            findStarter();
         if (m_result.meaning == Meaning::Send || m_result.meaning == Meaning::Receive)
             findParties();
         findTerms();
@@ -177,23 +177,14 @@ private:
         }
     }
 
-    // Somebody acts, so a number that is nothing else is probably the node.
-    void guessNode()
+    // "starting an election on node 2" has the node after a preposition.
+    void findStarter()
     {
-        static const auto loose = rule(" (?!(?:TERM|from|to|for|by|with|got|has|votes?|count|counter|index|"
-                                       "idx|len|log|state|status|role|is|at|in|of|hostport|#|,) )"
-                                       "\\S+ (#) (?!votes? |ms |term $|# )");
-        if (m_result.peer != Sentence::none)
-            return;
         static const auto starter =
             rule(" (?:election|leader) (?:from|for|by|in|on|at) (?:(?!hostport)NODE )?(#) (?!term $|ms )");
-        const bool namesStarter = m_result.meaning == Meaning::Candidate && m_text.contains(starter);
-        m_nodeAt = (namesStarter ? starter : loose).match(m_text).capturedStart(1);
-        if (isCount(m_nodeAt))
-            m_nodeAt = -1;
-        preferWritersField();
+        if (const qsizetype at = starter.match(m_text).capturedStart(1); !isCount(at))
+            m_nodeAt = at;
         m_result.node = slotAt(m_nodeAt);
-        m_result.evidence = Evidence::Change;
     }
 
     bool isDenied(const Match& phrase) const
@@ -210,6 +201,19 @@ private:
                  "(?:fail[a-z]*|skipped|false|aborted|denied|rejected|cancell?ed|\\?(?! true)) ");
         return clauseBefore(phrase.capturedStart()).contains(before)
             || m_text.mid(phrase.capturedEnd()).contains(after);
+    }
+
+    // In "node 2 got a reply from node 3: became follower", the words after the colon may be those of node 3. A new
+    // clause is the writer's again, unless it says "I", and so is what somebody is doing, as in "…: stepping down".
+    bool isQuoted(const Match& phrase) const
+    {
+        static const auto speaker = rule(" (?:(?:message|msg|reply|response|answer|heart "
+                                         "?beat|rpc|packet|rec[ei][a-z]*|g[eo]ts?|hear[sd]?) from|<-) "
+                                         "(?:(?:NODE|ROLE) )*(#) (?:(?:(?!, |so |NODE # )\\S+ )*|.* i )$");
+        static const auto isDoing = rule("^ [a-z]+ing ");
+        return hintOf(slotAt(speaker.match(m_text.left(phrase.capturedStart() + 1)).capturedStart(1)))
+            == Shape::Speaker
+            && !phrase.captured().contains(isDoing);
     }
 
     bool takeRole(const Match& phrase, Meaning role, Evidence evidence)
@@ -235,6 +239,10 @@ private:
         if (role == Meaning::Leader
             && (before.contains(wish) || m_text.mid(phrase.capturedEnd()).contains(compound)))
             return false;
+        if (isQuoted(phrase)) {
+            m_result.mayQuote = m_result.mayQuote || evidence >= Evidence::Change;
+            return false;
+        }
         m_result.subject = slotAt(subject.match(m_text.left(phrase.capturedStart() + 1)).capturedStart(1));
         if (role == Meaning::Leader && m_text.mid(phrase.capturedEnd()).contains(object))
             m_result.subject = slotAt(phrase.capturedEnd());

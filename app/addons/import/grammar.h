@@ -12,6 +12,7 @@ struct Sentence {
     Meaning meaning = Meaning::None;
     Evidence evidence = Evidence::Change;
     bool showsLeader = false; // besides its meaning: "S1 role=leader sends …"
+    bool mayQuote = false;    // A role was not taken, because it may be that of a message's sender.
     int node = none;
     bool isNodeNamed = false; // "node 7" is certainly a node; a bare 7 may be anything
     int subject = none;       // the node that the verb is about; the meaning holds only if that is `node`

@@ -24,6 +24,53 @@ std::string ownAddressIn(const Line& line)
     return mentions(line, "Node") ? address.match(searchedPart(line.text)).captured(1).toStdString() : "";
 }
 
+QRegularExpressionMatch denialIn(const Line& line)
+{
+    static const auto denial = expression(
+        R"((?i)rejecting (?<pre>pre-)?vote (?:request )?(?:from \S+ )?since )"
+        R"((?:(?<hasLeader>we have a leader)|our last (?:(?<byTerm>term)|(?<byIndex>index))|node is not))");
+    return mentions(line, "ejecting ") ? denial.match(searchedPart(line.text)) : QRegularExpressionMatch();
+}
+
+// "rejecting vote request since our last term is greater: candidate=10.0.0.3:8300 last-term=39 last-candidate-term=37",
+// or in older versions "Rejecting vote request from 10.0.0.3:8300 since our last term is greater (39, 37)"
+void readDenial(Line& line, const QRegularExpressionMatch& denial, Addresses& addresses)
+{
+    const std::string address = R"(((?:\[[\da-f:]*\]|[\w.-]++)(?::\d+)?+)(?!=))";
+    static const auto candidate =
+        expression(R"re((?:[ "](?:from|candidate)"?[=:]"?|(?:vote|request) from ))re" + address);
+    static const auto leader = expression(R"((?:[ "]leader"?[=:]"?|a leader: ))" + address);
+    static const auto own = expression(R"re((?:last-(?:term|index)"?[=:]|greater \()(\d+))re");
+    static const auto theirs = expression(R"((?:last-candidate-\w+"?[=:]|greater \(\d+, )(\d+))");
+    const QString text = searchedPart(line.text);
+    const auto nodeIn = [&](const QRegularExpression& field) {
+        const std::string found = field.match(text).captured(1).toStdString();
+        return found.empty() ? NodeId() : addresses.nodeNamedBy(found);
+    };
+    line.peer = nodeIn(candidate);
+    if (line.peer.isEmpty())
+        return;
+    line.meaning = Meaning::Denial;
+    line.hasFixedWords = true;
+    line.isPreVote = denial.hasCaptured(u"pre");
+    const Term ours = termFrom(own.match(text).captured(1));
+    const Term candidates = termFrom(theirs.match(text).captured(1));
+    if (denial.hasCaptured(u"hasLeader"))
+        line.reason = std::make_shared<const Why>(why::LeaderAlive{nodeIn(leader)});
+    else if (!denial.hasCaptured(u"byTerm") && !denial.hasCaptured(u"byIndex"))
+        line.reason = std::make_shared<const Why>(why::NotVoter{line.peer});
+    else if (candidates < ours)
+        line.reason = std::make_shared<const Why>(
+            denial.hasCaptured(u"byTerm")
+                ? why::LogBehind{candidates, {}, ours, {}}
+                : why::LogBehind{{}, Index(candidates.value()), {}, Index(ours.value())});
+}
+
+bool isOfRaft(const Line& line)
+{
+    return !line.isInterpreted && mentions(line, "raft: ");
+}
+
 } // namespace
 
 bool isHashicorp(const Lines& lines)
@@ -36,6 +83,8 @@ bool isHashicorp(const Lines& lines)
         "peer .*has newer term, stopping replication)|"
         "(?:consul|nomad|server): (?:cluster leadership lost|successfully transferred leadership)");
     return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
+        if (denialIn(line).hasMatch())
+            return true;
         if (mentions(line, "Node at ") || mentions(line, "\"@message\""))
             return searchedPart(line.text).contains(role);
         const bool mayStepDown = mentions(line, "stepping down") || mentions(line, " leadership")
@@ -46,15 +95,19 @@ bool isHashicorp(const Lines& lines)
 
 std::map<std::string, Lines> splitByContainer(const Lines& lines)
 {
-    // "vault-1  | …", "vault-1 2024-03-05…" or "[pod/vault-1/vault] …"
-    static const auto prefix =
-        expression(R"(^(?|([A-Za-z][\w.-]*) +(?:\| |\d{4}[-/]\d\d[-/]\d\d)|\[pod/([\w.-]+)/[\w.-]+\] ))");
+    // "vault-1  | …", "vault-1 2024-03-05…", "[pod/vault-1/vault] …" or "Mar 05 10:00:01 vault-1 vault[300]: …"
+    static const auto prefix = expression(
+        R"(^(?|([A-Za-z][\w.-]*) +(?:\| |\d{4}[-/]\d\d[-/]\d\d)|\[pod/([\w.-]+)/[\w.-]+\] |)"
+        R"((?:[A-Z][a-z]{2} +\d+ [\d:.]+|\d{4}-\d\d-\d\dT\S+) ([\w.-]+) [\w./-]+(?:\[\d+\]: |: \d{4}[-/])))");
     std::map<std::string, Lines> containers;
     for (const Line& line : lines) {
         if (const auto found = prefix.match(searchedPart(line.text)); found.hasMatch())
             containers[found.captured(1).toStdString()].push_back(line);
     }
-    if (std::ranges::count_if(containers, [](const auto& each) { return isHashicorp(each.second); }) < 2)
+    const auto runsRaft = [](const auto& each) {
+        return isHashicorp(each.second) || std::ranges::any_of(each.second, isOfRaft);
+    };
+    if (std::ranges::count_if(containers, runsRaft) < 2)
         containers.clear();
     return containers;
 }
@@ -90,6 +143,8 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
             continue;
         const QString text = searchedPart(line.words);
         line.timesOut = mentions(line, "starting election");
+        if (const auto denial = denialIn(line); denial.hasMatch())
+            readDenial(line, denial, addresses);
         const auto found = matchPhrase(phrases, text, line);
         if (!found.hasMatch())
             continue;
@@ -102,9 +157,9 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
             stepDown->node = line.node;
         stepDown = line.ledUntilHere && line.meaning == Meaning::Follower ? &line : nullptr;
     }
-    // The JSON form leaves out the address.
+    // The JSON form leaves out the address, and so do most lines.
     const auto first = std::ranges::find_if(lines, [](const Line& line) {
-        return !line.isInterpreted && (line.isUnderstood() || tellsOfLostLeadership(line));
+        return (!line.isInterpreted && line.isUnderstood()) || tellsOfLostLeadership(line) || isOfRaft(line);
     });
     if (first != lines.end() && writersOf(lines).empty())
         first->node = nodeOfFile();
@@ -124,7 +179,8 @@ bool showsPreVotes(const Lines& lines)
             && line.node == candidate->node && line.term == candidate->term && !line.term.isZero();
         if (isRepeated || mentions(line, "pre-vot"))
             return true;
-        hasTimedOut = line.meaning == Meaning::None && (hasTimedOut || mentions(line, "restarting election"));
+        hasTimedOut = (line.meaning == Meaning::None || line.meaning == Meaning::Denial)
+            && (hasTimedOut || mentions(line, "restarting election"));
         candidate = line.meaning == Meaning::Candidate ? &line : candidate;
     }
     return false;
@@ -150,7 +206,8 @@ void readPreVotes(Lines& lines)
             line.meaning = Meaning::Candidate;
             line.term = (*own)->mentionedTerm;
             asking.erase(own);
-        } else if (own != asking.end() && line.meaning != Meaning::None && !line.node.isEmpty()) {
+        } else if (own != asking.end() && line.meaning != Meaning::None && line.meaning != Meaning::Denial
+                   && !line.node.isEmpty()) {
             if (line.meaning == Meaning::Leader) {
                 (*own)->meaning = Meaning::Candidate;
                 (*own)->term = (*own)->mentionedTerm;

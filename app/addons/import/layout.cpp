@@ -139,7 +139,7 @@ Layout::Reading Layout::readSample(const Cut& cut, const Read& read) const
     for (const Line& line : lines) {
         const bool acts = line.meaning != Meaning::None && line.evidence != Evidence::Behavior;
         // Real nodes speak of each other. No node votes for a thread.
-        const std::array facts{acts, !line.term.isZero() || line.isInTermZero, line.group.has_value(),
+        const std::array facts{acts, !line.term.isZero() || line.isInTermZero, !line.group.empty(),
                                writers.contains(line.peer)};
         reading.push_back({line.isUnderstood() ? line.node : NodeId(), namings[reading.size()], acts,
                            static_cast<std::size_t>(std::ranges::count(facts, true))});

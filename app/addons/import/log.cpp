@@ -127,8 +127,8 @@ private:
     Result<Ok> readText(std::vector<Lines> files)
     {
         std::string& format = m_log.format = m_options.format;
-        if (format.empty() && std::any_of(files.begin(), files.end(), isEtcd))
-            format = "etcd";
+        if (format.empty())
+            format = libraryOf(files);
         if (format.empty() && std::any_of(files.begin(), files.end(), isHashicorp))
             format = "hashicorp";
         std::vector<std::string> fileNames = m_log.files;
@@ -144,8 +144,8 @@ private:
             readTestLines(lines);
             if (const auto applied = applyPatterns(lines, m_options, m_names); !applied)
                 return applied.error();
-            if (format == "etcd")
-                readEtcd(lines, m_names);
+            if (isLibrary(format))
+                readLibrary(format, lines, m_names);
             else if (format == "hashicorp")
                 readHashicorp(lines, m_addresses, [&] {
                     const std::string& name = fileNames[m_filesDone];
@@ -283,9 +283,8 @@ private:
                     "what happened, such as “S1 becomes leader in term 3”. For other wording, or for names "
                     "such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.")
                     .arg(path, m_log.understood, m_log.lines)};
-        } else if (m_log.format != "etcd" && m_log.format != "hashicorp"
-                   && m_log.understood * 20 < m_log.lines) {
-            for (Run& run : m_log.runs) // Those two formats have fixed words for every election.
+        } else if (!isFixedFormat(m_log.format) && m_log.understood * 20 < m_log.lines) {
+            for (Run& run : m_log.runs)
                 run.warnings.push_back(
                     files::ErrorText::tr("Few lines were understood (%1 of %2), so elections may be missing. "
                                          "Add a pattern for other wording.")
@@ -344,6 +343,11 @@ bool givesRole(const Line& line)
     return line.meaning >= Meaning::Leader && line.meaning <= Meaning::Follower;
 }
 
+bool isFixedFormat(std::string_view format)
+{
+    return format == "hashicorp" || isLibrary(format);
+}
+
 Error tooManyNodes(const std::string& path)
 {
     return Error{files::ErrorText::tr("%1: the log has more than %2 nodes, the limit for a recording")
@@ -374,7 +378,8 @@ std::string firstOf(const std::set<std::string>& names)
 
 const std::vector<std::string>& formatNames()
 {
-    static const std::vector<std::string> names{"dslogs", "shiviz", "text", "etcd", "hashicorp"};
+    static const std::vector<std::string> names{"dslogs",    "shiviz",  "text",       "etcd",
+                                                "hashicorp", "raft-rs", "dragonboat", "nats"};
     return names;
 }
 

@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 
 // Reads other programs' logs (docs/reference/logs.md). Each line is interpreted, the lines are split into runs, and the
 // claims within a run are checked against each other. Only then does a run become events.
@@ -22,6 +23,8 @@ enum class Meaning : std::uint8_t {
     Denial,
     Send,
     Receive,
+    VoteByPeer, // `node` receives the vote of `peer`
+    DenialByPeer,
     Loss,
     Up,
     Down,
@@ -58,6 +61,9 @@ struct Line {
     bool isExported = false;    // worded as in our own exports
     bool isHearsay = false;     // written by another node than `node`
     bool isDisputed = false;    // another node leads the same term, but the log proves no violation
+    bool hasFixedWords = false; // A Raft library has printed it, so nothing about it is a guess.
+    bool isPreVote = false;     // Its vote or message belongs to a pre-vote.
+    bool mayQuote = false;      // It names a role, but in what may be the words of another node.
     bool timesOut = false;      // The node's election timer expires, so it does not lead.
     // It begins an election, even if the node is a candidate already and no term tells the two apart.
     bool isNewCandidacy = false;
@@ -65,9 +71,12 @@ struct Line {
     std::optional<Term> ledUntilHere{};
     // The run shows the node as the leader of this term from here on, although it lacks that election.
     std::optional<Term> leadsFromHere{};
-    std::optional<std::uint64_t> group;
-    std::size_t context = 0; // a hash of whatever else in the line might name a cluster
-    NodeId otherReading{};   // who might have written the line instead of `node`, if the log leaves that open
+    // In a line with fixed words, the term for which `peer` has asked for a vote; 0 = unknown.
+    Term candidatesTerm{};
+    std::shared_ptr<const Why> reason{}; // of a denial, or the higher term that the node has seen
+    std::string group{};                 // the Raft group, if the line names one
+    std::size_t context = 0;             // a hash of whatever else in the line might name a cluster
+    NodeId otherReading{}; // who might have written the line instead of `node`, if the log leaves that open
     // The words that were taken for `node` and `peer`. They are empty if a known format or a pattern has named them.
     std::string nodeWords{}, peerWords{};
 
@@ -77,10 +86,11 @@ struct Line {
     bool claimsToLead() const { return meaning == Meaning::Leader || showsLeader; }
     void forget() // it stays in the run as a note
     {
-        term = mentionedTerm = Term();
+        term = mentionedTerm = candidatesTerm = Term();
         meaning = Meaning::None;
         showsLeader = false;
         ledUntilHere.reset();
+        reason.reset();
     }
 };
 

@@ -35,8 +35,15 @@ Wording wordingOf(const Line& line)
     static const auto accepts =
         expression(R"((?i)accept|grant|success|\bok\b|(?:g[eo]ts?|received?s?) (?:a )?vote\b(?! req))");
     static const auto reply = expression(R"((?i)repl(?:y|ie)|resp|result|answer|\back)");
-    const QString text = searchedPart(messageText(line).substr(0, 200));
     Wording wording;
+    if (line.hasFixedWords) { // The libraries log no other messages than those of elections.
+        wording.isAboutVotes = true;
+        wording.accepts = line.meaning == Meaning::VoteByPeer;
+        wording.rejects = line.meaning == Meaning::DenialByPeer;
+        wording.isReply = wording.accepts || wording.rejects;
+        return wording;
+    }
+    const QString text = searchedPart(messageText(line).substr(0, 200));
     wording.isAboutEntries = text.contains(entries);
     wording.isAboutVotes = !wording.isAboutEntries && text.contains(votes);
     wording.rejects = text.contains(rejects);
@@ -52,7 +59,7 @@ public:
     void pair()
     {
         for (std::size_t i = 0; i < m_run.lines.size(); ++i) {
-            if (!m_run.lines[i].peer.isEmpty() && !m_run.lines[i].node.isEmpty())
+            if (!m_run.lines[i].peer.isEmpty() && !m_run.lines[i].node.isEmpty() && !m_run.lines[i].isPreVote)
                 take(i);
         }
         // A message without an end stays in the picture, so only the last few are drawn.
@@ -83,7 +90,7 @@ private:
         const Line& line = m_run.lines[i];
         if (line.meaning == Meaning::Send) {
             send(i, kindOfLine(line, line.isExported));
-        } else if (line.meaning == Meaning::Receive || line.meaning == Meaning::Loss) {
+        } else if (line.meaning >= Meaning::Receive && line.meaning <= Meaning::Loss) {
             if (!end(i, kindOfLine(line, line.isExported)) && line.isExported)
                 end(i, kindOfLine(line, false));
         } else if ((line.meaning == Meaning::Vote || line.meaning == Meaning::Denial) && !line.isExported) {

@@ -8,6 +8,15 @@ namespace raft::trace::logs {
 
 namespace {
 
+Text voteText(bool isGranted, bool isPreVote)
+{
+    if (isPreVote)
+        return isGranted ? files::ErrorText::tr("%1 grants %2 a pre-vote")
+                         : files::ErrorText::tr("%1 denies %2 a pre-vote");
+    return isGranted ? files::ErrorText::tr("%1 votes for %2")
+                     : files::ErrorText::tr("%1 denies %2 its vote");
+}
+
 std::string eventText(const Line& line)
 {
     const std::string_view node = line.node.view(), peer = line.peer.view();
@@ -26,11 +35,15 @@ std::string eventText(const Line& line)
     case Meaning::Follower:
         return files::ErrorText::tr("%1 becomes a follower").arg(node);
     case Meaning::Vote:
-        return files::ErrorText::tr("%1 votes for %2").arg(node, peer);
     case Meaning::Denial:
-        return files::ErrorText::tr("%1 denies %2 its vote").arg(node, peer);
+        return voteText(line.meaning == Meaning::Vote, line.isPreVote).arg(node, peer);
+    case Meaning::VoteByPeer:
+    case Meaning::DenialByPeer:
+        return voteText(line.meaning == Meaning::VoteByPeer, line.isPreVote).arg(peer, node);
     case Meaning::Send:
-        return files::ErrorText::tr("%1 sends to %2").arg(node, peer);
+        return (line.isPreVote ? files::ErrorText::tr("%1 asks %2 for a pre-vote")
+                               : files::ErrorText::tr("%1 sends to %2"))
+            .arg(node, peer);
     case Meaning::Receive:
         return files::ErrorText::tr("%1 receives from %2").arg(node, peer);
     case Meaning::Loss:

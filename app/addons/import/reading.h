@@ -42,6 +42,7 @@ std::string withoutPort(const std::string& address);
 Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
 bool givesRole(const Line& line);
+bool isFixedFormat(std::string_view format); // It has fixed words for every election.
 Error tooManyNodes(const std::string& path);
 std::set<NodeId> writersOf(const Lines& lines);
 bool overlapInTime(const Lines& one, const Lines& other);
@@ -59,10 +60,11 @@ bool readTimes(Lines& lines);
 void readTestLines(Lines& lines);
 Term termWithRivals(const Line& line); // if it is the labs' "term 4 has 2 (>1) leaders"; otherwise 0
 Result<Ok> applyPatterns(Lines& lines, const Options& options, HostNames& names);
-bool isEtcd(const Lines& lines);
+std::string libraryOf(const std::vector<Lines>& files); // the name of its format; empty if there is none
+bool isLibrary(std::string_view format);
+void readLibrary(std::string_view format, Lines& lines, HostNames& names);
 bool isHashicorp(const Lines& lines);
-void readEtcd(Lines& lines, HostNames& names);
-// The lines of each container in the joint output of Docker Compose or kubectl, if several of them run Raft.
+// The lines of each container or host in the joint output of Docker Compose, kubectl or syslog, if several run Raft.
 std::map<std::string, Lines> splitByContainer(const Lines& lines);
 void expectServers(const Lines& lines, HostNames& names);
 void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile);

@@ -113,29 +113,38 @@ void splitByClock(Run& run, std::vector<Run>& runs)
     splitAt(run, starts, runs);
 }
 
+// In free text, a number that looks like a group's may be anything, so it takes a leader to make it one.
 void splitByGroup(Run& run, std::vector<Run>& runs)
 {
-    std::map<std::uint64_t, Lines> groups;
+    const auto isBefore = [](const std::string& a, const std::string& b) { // "9" comes before "10"
+        return a.size() != b.size() ? a.size() < b.size() : a < b;
+    };
+    std::map<std::string, Lines, decltype(isBefore)> groups;
     bool hasOthers = false;
     for (const Line& line : run.lines) {
-        if (line.meaning == Meaning::Leader && line.evidence != Evidence::Behavior && line.group)
-            groups[*line.group];
-        hasOthers = hasOthers || (line.isElection() && !line.group);
-        run.mayBeMixed = run.mayBeMixed || line.group || line.text.find("shard") != std::string::npos
+        const bool showsGroup = line.hasFixedWords
+            ? line.isUnderstood()
+            : line.meaning == Meaning::Leader && line.evidence != Evidence::Behavior;
+        if (showsGroup && !line.group.empty())
+            groups[line.group];
+        hasOthers = hasOthers || (line.isElection() && line.group.empty());
+        run.mayBeMixed = run.mayBeMixed || !line.group.empty() || line.text.find("shard") != std::string::npos
             || line.text.find("Shard") != std::string::npos;
     }
     if (groups.size() + (hasOthers ? 1U : 0U) < 2) {
+        if (!groups.empty() && run.name.empty() && std::ranges::any_of(run.lines, &Line::hasFixedWords))
+            run.name = "group " + groups.begin()->first;
         runs.push_back(std::move(run));
         return;
     }
     Lines others;
     for (Line& line : run.lines) {
-        Lines& to = line.group && groups.contains(*line.group) ? groups[*line.group] : others;
+        Lines& to = groups.contains(line.group) ? groups[line.group] : others;
         to.push_back(std::move(line));
     }
     for (auto& [group, lines] : groups) {
         Run& part = addPartOf(run, runs);
-        part.name.append(run.name.empty() ? "group " : ", group ").append(std::to_string(group));
+        part.name.append(run.name.empty() ? "group " : ", group ").append(group);
         part.lines = std::move(lines);
     }
     addPartOf(run, runs).lines = std::move(others);
@@ -293,8 +302,23 @@ void sortByTime(Lines& lines)
     std::optional<Time> last;
     for (Line& line : lines)
         line.time = last = line.time ? line.time : last;
-    std::stable_sort(lines.begin(), lines.end(),
-                     [](const Line& a, const Line& b) { return a.time < b.time; });
+    // The hosts of one file were read one after the other, so the order of its lines has to be restored.
+    std::ranges::stable_sort(lines, {}, [](const Line& line) {
+        return std::tuple(line.time, line.source.file, line.source.line);
+    });
+}
+
+// A server that takes part in several groups may have another id in each.
+bool isOfOneServer(const Lines& lines)
+{
+    std::map<std::string, NodeId> writers;
+    for (const Line& line : lines) {
+        if (!line.node.isEmpty() && !line.isHearsay
+            && writers.try_emplace(line.hasFixedWords ? line.group : "", line.node).first->second
+                != line.node)
+            return false;
+    }
+    return !writers.empty();
 }
 
 } // namespace
@@ -307,7 +331,7 @@ std::vector<Run> splitRuns(std::vector<Lines> files)
     for (Lines& lines : files) {
         const bool hasTests = std::any_of(lines.begin(), lines.end(),
                                           [](const Line& line) { return line.meaning == Meaning::RunStart; });
-        if (files.size() > 1 && !hasTests && writersOf(lines).size() == 1) {
+        if (files.size() > 1 && !hasTests && isOfOneServer(lines)) {
             moveLines(lines.begin(), lines.end(), merged.lines);
             continue;
         }

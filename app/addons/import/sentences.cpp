@@ -657,7 +657,8 @@ private:
         if (next < std::ssize(each.numbers))
             line.mentionedNode = nodeNumbered(each.at(next));
         if (each.at(sentence.group) >= 0 && (sentence.group < 2 || sentence.meaning != Meaning::None))
-            line.group = static_cast<std::uint64_t>(each.at(sentence.group));
+            line.group = std::to_string(each.at(sentence.group));
+        line.mayQuote = sentence.mayQuote && !line.node.isEmpty();
         const NodeId subject =
             sentence.subject == Sentence::none ? named : nodeNumbered(each.at(sentence.subject));
         if (line.node.isEmpty() || isAboutOtherHost(line)

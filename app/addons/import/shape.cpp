@@ -162,7 +162,14 @@ private:
             sign != std::string_view::npos && (m_text[sign] == '=' || m_text[sign] == ':')
             ? hintOfKey(m_text.substr(0, sign))
             : Shape::Plain;
-        return field == Shape::Plain && isCounted(m_text.substr(m_at + size)) ? Shape::Count : field;
+        if (field != Shape::Plain)
+            return field;
+        const std::string_view rest = m_text.substr(m_at + size);
+        const std::string& words = m_shape.words;
+        if ((rest.starts_with(": ") || rest.starts_with("]: ") || rest.starts_with("): "))
+            && (words.contains(" from ") || words.contains(" <- ")))
+            return Shape::Speaker;
+        return isCounted(rest) ? Shape::Count : Shape::Plain;
     }
 
     // The length of the host in "localhost:5002", "10.0.0.2:7000", "[::]:7000" or " on :7000".

@@ -17,8 +17,8 @@ namespace raft::trace::logs {
 struct Shape {
     static constexpr std::int64_t unusable = -1;     // negative, fractional or huge
     static constexpr std::int64_t lowestPort = 1024; // that a program may listen on without privileges
-    // What only the punctuation tells about a number: "id=2", "leader=1", "peer_id=3" and "4 followers".
-    enum Hint : char { Plain = ' ', Writer = 'w', Leader = 'l', Other = 'o', Count = 'c' };
+    // What only the punctuation tells about a number: "id=2", "leader=1", "peer_id=3", "4 followers" and "from node 5: …".
+    enum Hint : char { Plain = ' ', Writer = 'w', Leader = 'l', Other = 'o', Count = 'c', Speaker = 's' };
     std::string words;
     std::string hints; // one for each number
     std::vector<std::int64_t> numbers;

@@ -2,6 +2,7 @@
 // Logs with vector clocks. A file for ShiViz begins with the expression for an event and the one for the
 // delimiter between executions. Without them, the clocks are found by their look.
 #include "raftcore/files/errortext.h"
+#include "raftcore/trace/logclock.h"
 #include "raftcore/files/limits.h"
 #include "app/addons/import/reading.h"
 
@@ -148,8 +149,7 @@ public:
             return Error{
                 files::ErrorText::tr("%1: the clocks contradict each other: an event would be its own cause")
                     .arg(m_log.files.front())};
-        m_run.notes.emplace_back(
-            "Imported from vector clocks: the order of events is known, but their times are not.");
+        m_run.notes.emplace(m_run.notes.begin(), noteOfNoTimes);
         m_names.explainIn(m_run);
         return std::move(m_run);
     }

@@ -11,7 +11,9 @@ namespace {
 
 bool fitsSittingLeader(const Line& line)
 {
-    return !line.timesOut && (line.meaning == Meaning::None || line.meaning == Meaning::Denial);
+    return !line.timesOut
+        && (line.meaning == Meaning::None || line.meaning == Meaning::Denial
+            || line.meaning == Meaning::Receive);
 }
 
 // What the lines so far say about one node.

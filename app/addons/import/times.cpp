@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/addons/import/reading.h"
+#include "raftcore/trace/logclock.h"
 
 #include <QDate>
 
@@ -39,8 +40,9 @@ Stamp takeStamp(std::string& words)
     static const auto wall = expression(
         R"((?<![\d.])(?:(\d{4})[-/.](\d\d)[-/.](\d\d)[T _-]|^[A-Z][a-z]{2} +\d+ |^[IWEF]\d{4} |\d\d[-/]\d\d(?:[-/]\d+)? )?)"
         R"((\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?:Z| ?([-+])(\d\d):?(\d\d)(?: [A-Z]{3,4} m=\S+)?)?)");
-    static const auto ticks =
-        expression(R"(^\s*\[?(\d{5,19}(?=[\]:]?\s|\])|\d{1,4}(?= [A-Z][A-Z\d]{3}(?: |$)))\]?)");
+    // A number before a date, as in "[70012] 2024/02/03 14:00:01", is a process id.
+    static const auto ticks = expression(
+        R"(^\s*\[?(\d{5,19}(?=[\]:]?\s|\])(?!\]? \d{4}[-/]\d\d[-/])|\d{1,4}(?= [A-Z][A-Z\d]{3}(?: |$)))\]?)");
     static const auto elapsed = expression(
         R"((?|(?:^|[\[@]|\b(?:time|ts?)[:=])\s*(?:(\d{1,4})m)?(\d{1,10}(?:\.\d+)?) ?(s|ms|us|\xC2\xB5s)\b)"
         R"(|(?:^\[?|"ts":)\s*(?:(\d\d):)?(\d{1,10}\.\d+)(?![.\d])))");
@@ -128,14 +130,15 @@ void settleTimes(Run& run, bool keepsOrigin)
     const Time origin = keepsOrigin ? Time() : *lines.front().time;
     for (auto line = lines.begin(); line != lines.end();) {
         const auto end = isCoarse ? std::upper_bound(line, lines.end(), *line, isEarlier) : line + 1;
-        const Duration gap = std::min(step, second / (end - line));
+        // The lines of one second stay in its first half, so that a duration rounds to the difference of their stamps.
+        const Duration gap = std::min(step, second / 2 / (end - line));
         for (Duration offset{}; line != end; ++line, offset += gap)
             *line->time += offset - origin;
     }
     if (!run.hasTimes)
-        run.notes.emplace_back("The log has no times. Its lines are shown 1 ms apart.");
+        run.notes.emplace_back(noteOfNoTimes);
     else if (isCoarse)
-        run.notes.emplace_back("The log gives whole seconds. Within a second, only the order is known.");
+        run.notes.emplace_back(noteOfWholeSeconds);
 }
 
 } // namespace raft::trace::logs

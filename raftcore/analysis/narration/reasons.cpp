@@ -133,6 +133,15 @@ public:
     }
     Info operator()(const why::LogBehind& w) const
     {
+        // Another program's log may give only the terms, or only the indexes.
+        if (w.ownIndex.isZero() && w.candidateTerm < w.ownTerm)
+            return {say(RAFT_TR_NOOP("the candidate's last entry is older than its own (term %1, not %2)"),
+                        w.candidateTerm, w.ownTerm),
+                    cite::paper("5.4.1"), Rule::ElectionRestriction};
+        if (w.ownTerm.isZero() && w.candidateIndex < w.ownIndex)
+            return {say(RAFT_TR_NOOP("the candidate's log is shorter than its own (last index %1, not %2)"),
+                        w.candidateIndex, w.ownIndex),
+                    cite::paper("5.4.1"), Rule::ElectionRestriction};
         if (std::pair(w.candidateTerm, w.candidateIndex) >= std::pair(w.ownTerm, w.ownIndex))
             return {
                 say(RAFT_TR_NOOP(
@@ -216,7 +225,8 @@ public:
     }
     Info operator()(const why::LeaderAlive& w) const
     {
-        const Text clause = w.heardAgo == Duration::zero()
+        const Text clause = w.leader.isEmpty() ? say(RAFT_TR_NOOP("it still has a leader"))
+            : w.heardAgo == Duration::zero()
             ? say(RAFT_TR_NOOP("%1 is the leader"), w.leader)
             : say(RAFT_TR_NOOP(
                       "it heard from leader %1 only %2 ago, within the minimum election timeout of %3"),

@@ -200,6 +200,8 @@ Text Teller::operator()(const VoteDecided& e)
                                  : tr("votes for %1 in term %2");
         return words.arg(text::of(e.candidate), text::of(e.term));
     }
+    if (!e.granted && e.term.isZero()) // A log need not name the term.
+        return (e.pre ? tr("denies %1 a pre-vote: %2") : tr("denies %1 its vote: %2")).arg(text::of(e.candidate), why);
     if (e.pre) {
         return e.granted ? tr("grants %1 a pre-vote for term %2: %3").arg(text::of(e.candidate), text::of(e.term), why)
                          : tr("denies %1 a pre-vote for term %2: %3").arg(text::of(e.candidate), text::of(e.term), why);

@@ -2,6 +2,8 @@
 // Leads each question to its answer, unless the run does not record enough for one.
 #include "raftcore/analysis/why/claim.h"
 
+#include "raftcore/analysis/narration/logtimes.h"
+#include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/why/answers.h"
 #include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/entries.h"
@@ -14,6 +16,7 @@
 #include "raftcore/trace/leadership.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::why {
 
@@ -30,30 +33,70 @@ bool isAnsweredByEvents(Ask ask)
     return std::find(asks.begin(), asks.end(), ask) != asks.end();
 }
 
+bool hasReason(const Event& event)
+{
+    const Why* why = reasons::whyOf(event.body);
+    return why != nullptr && !std::holds_alternative<raft::why::Unknown>(*why);
+}
+
+// The latest events of elections, in order. Besides the last one, a log is best told by those whose reason it gives.
+std::vector<Event> eventsToTell(const Evidence& evidence, std::size_t most)
+{
+    constexpr std::size_t searched = 16; // about two elections among three nodes
+    const Evidence::Events events = evidence.all<RoleChanged, VoteDecided, Stopped>();
+    std::vector<Event> told;
+    for (std::uint64_t i = events.countUpTo(evidence.state.n); i > 0 && told.size() < searched; --i)
+        told.push_back(evidence.event(events.at(i - 1)).value_or(Event()));
+    if (evidence.run.isOfLog() && !told.empty()) {
+        std::ranges::sort(told.begin() + 1, told.end(), std::greater(), [](const Event& event) {
+            return std::tuple(hasReason(event),
+                              std::holds_alternative<RoleChanged>(event.body)
+                                  || std::holds_alternative<Stopped>(event.body),
+                              event.n);
+        });
+    }
+    told.resize(std::min(told.size(), most));
+    std::ranges::sort(told, {}, &Event::n);
+    return told;
+}
+
+// No election shows a leader, but a node may have named one when it denied its vote.
+Text whyNoLeaderIsKnown(const std::vector<Event>& told)
+{
+    for (const Event& event : told | std::views::reverse) {
+        const auto* alive = std::get_if<raft::why::LeaderAlive>(reasons::whyOf(event.body));
+        if (alive != nullptr && !alive->leader.isEmpty())
+            return Tr::tr("The log does not show its election, but %1 has named %2 as its leader.")
+                .arg(text::of(event.node), text::of(alive->leader));
+    }
+    return Tr::tr(
+        "The lines that Raftarium understood show no leader at this time, but there may have been one.");
+}
+
 // Lists what is known without naming a cause, which could accuse another program falsely.
 void answerWithFacts(Draft& draft, Ask ask)
 {
-    const Evidence::Events events = draft.evidence.all<RoleChanged, VoteDecided, Stopped>();
-    const std::uint64_t count = events.countUpTo(draft.state.n);
     const std::span faults =
         std::span(draft.state.faults).last(std::min(draft.state.faults.size(), Account::maxReasons / 2));
-    if (ask == Ask::NoLeader && draft.evidence.store.header().isOfLog()
-        && leaderInForce(draft.state) == nullptr)
-        draft.withholdVerdict(Tr::tr(
-            "The lines that Raftarium understood show no leader at this time, but there may have been one."));
-    else if (count == 0 && faults.empty())
+    const std::vector<Event> events = eventsToTell(draft.evidence, Account::maxReasons - faults.size());
+    const bool isOfLog = draft.evidence.run.isOfLog();
+    if (ask == Ask::NoLeader && isOfLog && leaderInForce(draft.state) == nullptr)
+        draft.withholdVerdict(whyNoLeaderIsKnown(events));
+    else if (events.empty() && faults.empty())
         draft.withholdVerdict(Tr::tr("No election or fault has been recorded yet."));
+    else if (isOfLog && std::ranges::any_of(events, hasReason))
+        draft.withholdVerdict(
+            Tr::tr("These are the latest election events, with the reasons that the log gives."));
     else
         draft.withholdVerdict(
             Tr::tr("The cause is unknown, so these are the latest faults and election events."));
     for (const ActiveFault& active : faults)
         tellFault(draft, active.fault);
-    for (std::uint64_t i = count - std::min<std::uint64_t>(count, Account::maxReasons - faults.size());
-         i < count; ++i) {
+    for (const Event& event : events) {
         // Where a log shows a stop only by the next start, the start is the fact.
-        const std::uint64_t n = events.at(i);
-        const bool isRestart = n < draft.state.n && draft.evidence.store.header().isOfLog()
-            && draft.evidence.as<Stopped>(n) && draft.evidence.as<Started>(n + 1);
+        const std::uint64_t n = event.n;
+        const bool isRestart = n < draft.state.n && isOfLog && draft.evidence.as<Stopped>(n)
+            && draft.evidence.as<Started>(n + 1);
         const std::uint64_t told = isRestart ? n + 1 : n;
         draft.say(says::happenedAt({told}, {told}));
     }
@@ -98,6 +141,7 @@ bool tellLimit(Draft& draft, const Question& question, const NodeState* subject)
                         ? Tr::tr("This run comes from free text, so its nodes and roles may be wrong "
                                  "guesses. It has no timers and rules.")
                         : Tr::tr("This run does not record its nodes' timers and rules."));
+        draft.limit(text::limitOf(logClockOf(draft.evidence.store)));
         if (isAnsweredByEvents(ask) || (ask == Ask::Leads && run.knows(Known::Votes)))
             return false;
         answerWithFacts(draft, ask);

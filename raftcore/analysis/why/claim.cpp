@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/claim.h"
 
+#include "raftcore/analysis/narration/logtimes.h"
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/advice.h"
@@ -33,7 +34,7 @@ struct ValueWriter {
     Text operator()(Count count) const { return text::of(count); }
     Text operator()(Duration duration) const { return text::duration(duration); }
     Text operator()(Instant instant) const { return text::clock(instant.time); }
-    Text operator()(At at) const { return text::clock(evidence.timeOf(at.n)); }
+    Text operator()(At at) const { return text::clock(evidence.timeOf(at.n), logClockOf(evidence.store)); }
     Text operator()(Because reason) const
     {
         const Event event = evidence.event(reason.n).value_or(Event());

@@ -22,8 +22,9 @@ namespace {
 // A vote that went to another candidate.
 void tellEarlierVote(Draft& draft, const Event& denial)
 {
-    const auto isGiven = [](const Event& event) {
-        return std::get<VoteDecided>(event.body).granted && !std::get<VoteDecided>(event.body).pre;
+    const auto isGiven = [&denial](const Event& event) { // A log may lack the vote of this term.
+        const auto& vote = std::get<VoteDecided>(event.body);
+        return vote.granted && !vote.pre && vote.term == std::get<VoteDecided>(denial.body).term;
     };
     if (const std::uint64_t n =
             draft.evidence.last(draft.evidence.all<VoteDecided>(denial.node), {}, isGiven, denial.n);

@@ -201,7 +201,7 @@ class WhyTest(unittest.TestCase):
         (self.folder / "a.log").write_text("10:00:01 S1 becomes leader in term 2\n"
                                            "10:00:02 S1 -> S2 sends a heartbeat\n10:00:09 S1+boots\n")
         self.call("trace import a.log -o a.raftlog --pattern up:{node}+boots")
-        self.assertIn("8.000 s: S1 ", answer := self.call("why a.raftlog"))
+        self.assertIn("8 s: S1 ", answer := self.call("why a.raftlog"))
         self.assertNotRegex(answer, "stops|steps down")
         self.assertNotIn("missing", self.call("why a.raftlog --entry 5"))
         self.assertRegex(self.call("trace stats a.raftlog"), r"(?s)1 logged as sent.*down for unknown.*starts 2")
@@ -212,8 +212,33 @@ class WhyTest(unittest.TestCase):
                                            "10:00:09 S3 becomes leader in term 4\n")
         self.call("trace import a.log -o a.raftlog")
         self.assertRegex(self.call("trace stats a.raftlog"),
-                         r"(?s)1 with no known winner.*S1 from 0.000 s to an unknown time.*S3 from 8.000 s until the"
+                         r"(?s)1 with no known winner.*S1 from 0 s to an unknown time.*S3 from 8 s until the"
                          r".*S1: [^\n]*leader for unknown[^\n]*starts unknown")
+
+    def test_a_log_gives_no_time_finer_than_its_clock(self):
+        lines = ["S1 becomes candidate in term 2", "S2 votes for S1 in term 2", "S1 becomes leader in term 2"]
+        for seconds, duration, median in (("001", "about 1 s", 1000000), ("111", "less than 1 s", 0), ("", "unknown", None)):
+            stamps = [f"10:00:0{second} " for second in seconds] or [""] * 3
+            (self.folder / "a.log").write_text("\n".join(map(str.__add__, stamps, lines)))
+            self.call("trace import a.log -o a.raftlog")
+            self.assertRegex(self.call("trace stats a.raftlog"), f"Election durations +{duration}\n")
+            self.assertEqual(json.loads(self.call("trace stats a.raftlog --json"))["electionDurations"]["p50Us"], median)
+            self.assertIn("only the order", answer := self.call("why a.raftlog"))
+            self.assertEqual("0.002 s" in answer, not seconds)
+            if seconds == "111":
+                self.assertEqual(self.call("why a.raftlog --at 0s"), answer)
+
+    def test_a_log_is_told_with_its_reasons(self):
+        (self.folder / "a.log").write_text("".join(
+            f"10:00:0{term}.5 I | raft: a became follower at term {term}\n"
+            f"10:00:0{term}.5 I | raft: a [logterm: 5, index: 42, vote: 0] rejected MsgVote from b "
+            f"[logterm: 5, index: 40] at term {term}\n" for term in (7, 8, 9)))
+        self.call("trace import a.log -o a.raftlog")
+        self.assertRegex(self.call("why a.raftlog"), r"(?s)term 7: the candidate's log.*term 8: the.*term 9: the")
+        self.assertRegex(self.call("trace stats a.raftlog"), r"Elections +3 terms.*\nCandidacies +3\n")
+        (self.folder / "a.log").write_text("raft: Rejecting vote request from c:1 since we have a leader: b:1")
+        self.call("trace import a.log -o a.raftlog")
+        self.assertIn("a has named b:1 as its leader", self.call("why a.raftlog"))
 
     def test_a_log_without_terms_has_no_term_0(self):
         (self.folder / "a.log").write_text("10:00:01 S1 becomes candidate\n10:00:02 S1 becomes leader\n")

@@ -272,12 +272,13 @@ Usage traceImportUsage()
         QStringLiteral("raftarium-cli trace import"),
         QStringLiteral("FILE..."),
         ImportCommand::tr("Convert another program's log to a recording."),
-        ImportCommand::tr("Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes "
-                          "are merged by time. "
-                          "Without -o, it only lists the runs in the log.\n"
-                          "A folder stands for the logs in it, and - is standard input. The exit code is 3 "
-                          "if too few lines "
-                          "are understood. docs/reference/logs.md describes lines and patterns."),
+        ImportCommand::tr(
+            "Reads logs of course labs, of common Raft libraries, and for ShiViz. Files of single nodes "
+            "are merged by time. "
+            "Without -o, it only lists the runs in the log.\n"
+            "A folder stands for the logs in it, and - is standard input. The exit code is 3 "
+            "if too few lines "
+            "are understood. docs/reference/logs.md describes lines and patterns."),
         {{ImportCommand::tr("Options"),
           {{QStringLiteral("out|output|o"), QStringLiteral("FILE"),
             ImportCommand::tr("The recording to write; - is standard output.")},

@@ -462,7 +462,7 @@ private Q_SLOTS:
         };
         for (const auto& [line, words] : std::initializer_list<std::pair<const char*, const char*>>{
                  {"queue 'a': detected a new leader {'%2F_a',x@east} in term 3", "%2F_a"},
-                 {"RaftServer{raft-partition-2} - Transitioning to LEADER", "raft-partition-2"},
+                 {"[raft-2] Transitioning to LEADER", "raft-2"},
                  {"S2: becomes leader in T3", "S2"},
                  {"[term 3] server 2 won the election", "server 2"},
                  {"[2] becomes leader in term 3", "[2]"},
@@ -682,7 +682,7 @@ private Q_SLOTS:
         QCOMPARE(story(asks + fails + asks + wins), "a:1:precandidate@12 a:1:candidate@13 a:1:leader@13");
         QCOMPARE(story(asks), "a:1:candidate@13");
         QCOMPARE(story(asks + "05:00:02.000 raft: Election timeout reached, restarting election\n" + asks),
-                 "a:1:precandidate@12");
+                 "a:1:precandidate@12 a:1:precandidate@12");
         QCOMPARE(story(asks + '\f' + QByteArray(asks + fails).replace("a:1", "b:1")),
                  "a:1:precandidate@12 b:1:precandidate@12");
     }
