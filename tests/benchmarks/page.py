@@ -4,9 +4,6 @@
 
 usage: page.py COURSE.html [OTHER.html]
 The other page, such as RaftScope's index.html, must run by itself. The two take turns.
-
-usage: bench_position --list | page.py COURSE.html -
-This measures instead how long the page takes to answer and draw each of those positions.
 """
 import os
 import shutil
@@ -17,6 +14,7 @@ from pathlib import Path
 
 from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
+from usage import cpu_seconds
 
 ROUNDS, SECONDS = 3, 12
 READY = """const done = arguments[0];
@@ -24,28 +22,6 @@ READY = """const done = arguments[0];
 FRAMES = """const [seconds, done] = arguments, end = performance.now() + 1000 * seconds;
 let frames = 0;
 (function count() { ++frames; performance.now() < end ? requestAnimationFrame(count) : done(frames / seconds); })();"""
-
-ANSWERS = """const field = document.getElementById("logs-text");
-return arguments[0].map(logs => {
-  const begin = performance.now();
-  engine.call("position", {logs});
-  const decided = performance.now();
-  field.value = logs;
-  field.oninput();
-  // Asking for the height lays the answers out.
-  return field.offsetHeight && [decided - begin, performance.now() - decided];
-});"""
-POSITIONS = 2000
-
-
-def cpu_seconds(pid):
-    """Of a process and its descendants."""
-    try:
-        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-        children = " ".join(each.read_text() for each in Path(f"/proc/{pid}/task").glob("*/children")).split()
-    except OSError:  # It has ended.
-        return 0
-    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK") + sum(map(cpu_seconds, children))
 
 
 def new_browser():
@@ -58,17 +34,6 @@ def new_browser():
     return webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
 
 
-def measure_positions(page, positions):
-    with new_browser() as browser:
-        browser.get(Path(page).resolve().as_uri() + "#logs=1")
-        browser.execute_async_script(READY)
-        pairs = [each for i in range(0, len(positions), 100)
-                 for each in browser.execute_script(ANSWERS, positions[i:i + 100])]
-    for name, times in zip(["decided", "decided and drawn"], map(sorted, zip(*pairs))):
-        print(f"{name}: median {statistics.median(times):.1f} ms, "
-              f"99th percentile {times[-len(times) // 100]:.1f} ms, slowest {times[-1]:.1f} ms")
-
-
 def measure(page, is_ours):
     with new_browser() as browser:
         time.sleep(2)  # the browser's own start
@@ -77,9 +42,9 @@ def measure(page, is_ours):
         if is_ours:
             browser.find_element("id", "play").click()
         time.sleep(5)  # the first election
-        before = cpu_seconds(browser.service.process.pid)
+        before = cpu_seconds([browser.service.process.pid])
         frames = browser.execute_async_script(FRAMES, SECONDS)
-        return ready, frames, 100 * (cpu_seconds(browser.service.process.pid) - before) / SECONDS
+        return ready, frames, 100 * (cpu_seconds([browser.service.process.pid]) - before) / SECONDS
 
 
 def main(pages):
@@ -94,7 +59,4 @@ def main(pages):
 if __name__ == "__main__":
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    if sys.argv[-1] == "-":
-        measure_positions(sys.argv[1], sys.stdin.read().splitlines()[:POSITIONS])
-    else:
-        main(sys.argv[1:])
+    main(sys.argv[1:])

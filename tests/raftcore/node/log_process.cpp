@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // One node of a log of numbered records, for logprocesses.py. Each line of its input is a command.
-// usage: log_process ID FILE ID=PORT… [join] [plain] [no-snapshots] [store] [large-batches] [restore=FILE]
+// usage: log_process ID FILE ID=PORT… [join] [plain] [no-snapshots] [store] [large-batches] [record] [restore=FILE]
 //        log_process link MICROSECONDS PORT…    prints the public ports of a DelayedLink, and runs it
 #include "raftcore/node/client.h"
 #include "raftcore/node/keyvaluemachine.h"
@@ -184,6 +184,8 @@ int main(int argc, char** argv)
     options.joins = arguments.contains(u"join");
     if (arguments.contains(u"store"))
         options.stateMachine = [] { return std::make_unique<raft::KeyValueMachine>(); };
+    if (arguments.contains(u"record"))
+        options.recordings = QStringLiteral("recordings");
     if (arguments.contains(u"no-snapshots"))
         options.snapshotEntries = options.snapshotBytes = 0;
     for (const QString& setting : arguments.filter(u"=")) {
