@@ -409,6 +409,13 @@ class Exercises(CourseTest):
         self.choose("Back to my attempt", "#notes")
         self.assertEqual(self.hand_in(), ("ada", own))
 
+    def test_a_file_in_another_encoding_is_refused_with_the_cure(self):
+        for encoding in ("utf-16-le", "utf-32-be"):
+            (self.folder / "own.json").write_text(json.dumps(built_in("e03")), encoding=encoding)
+            self.open(self.course)
+            self.find("#file").send_keys(str(self.folder / "own.json"))
+            self.wait(lambda: "save text as UTF-8" in self.text("#notice"))
+
     def test_a_dropped_exercise_has_the_seed_of_its_student(self):
         exercise = built_in("e03")
         exercise["title"], exercise["exercise"]["seedByStudent"] = "Own", True

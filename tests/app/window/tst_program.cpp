@@ -33,10 +33,10 @@ private Q_SLOTS:
         QCOMPARE(disks(), QStringList());
     }
 
-#ifdef Q_OS_LINUX
     // The limit on a file's size stands for a disk that is nearly full. Opening a file adds it to the recent ones.
     void aFullDiskLeavesTheSettingsWhole()
     {
+#ifdef Q_OS_LINUX // Around the function, this would hide it from moc.
         QTemporaryDir folder;
         QFile settings(folder.filePath(QStringLiteral("Raftarium/raftarium.conf")));
         const QByteArray before = "[lessons]\ncompleted=" + QByteArray(3'000, 'x') + '\n';
@@ -57,8 +57,8 @@ private Q_SLOTS:
         QVERIFY(program.waitForFinished(30'000));
         QVERIFY(settings.open(QIODevice::ReadOnly));
         QCOMPARE(settings.readAll(), before);
-    }
 #endif
+    }
 
     void withoutADisplayItSaysSo()
     {
