@@ -276,9 +276,7 @@ private Q_SLOTS:
         ClusterSetup setup = basic(3);
         setup.disks = {{S(1), diskWith(3, {1, 2})}, {S(2), diskWith(3, {1, 2})}, {S(3), diskWith(3, {1})}};
         TestCluster cluster(std::move(setup));
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(1);
         cluster.propose(1, "x");
         QCOMPARE(termsOf(cluster.raft(1).log()), (std::vector<std::uint64_t>{1, 2, 4}));
@@ -290,9 +288,7 @@ private Q_SLOTS:
     {
         for (const bool isRead : {true, false}) {
             TestCluster cluster(basic(3));
-            cluster.start();
-            cluster.campaign(1);
-            cluster.deliverAll();
+            cluster.startLedBy(1);
             QCOMPARE(cluster.raft(1).log().lastIndex(), Index());
             cluster.step(1,
                          isRead ? Input(Read{1, ReadMode::ReadIndex})

@@ -203,9 +203,7 @@ private Q_SLOTS:
         ClusterSetup setup = ClusterSetup::ofSize(3);
         setup.adjust = [](RaftOptions& with) { with.rules = options().rules; };
         TestCluster cluster(setup);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.advance(Duration(149'999));
         cluster.campaign(3);
         cluster.deliverAll();
@@ -222,9 +220,7 @@ private Q_SLOTS:
         ClusterSetup setup = ClusterSetup::ofSize(3);
         setup.adjust = [](RaftOptions& with) { with.rules = RuleBook(); };
         TestCluster cluster(setup);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         QVERIFY(cluster.raft(1).role() == Role::Leader);
     }
 };

@@ -157,9 +157,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         for (const std::uint64_t gone : {3U, 4U, 5U})
             cluster.isolate(gone);
         cluster.propose(1, "a");

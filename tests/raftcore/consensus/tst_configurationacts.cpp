@@ -14,15 +14,6 @@ using namespace raft::test;
 class TestConfigurationActs : public QObject {
     Q_OBJECT
 
-    static Configuration voters(std::initializer_list<std::uint64_t> numbers, std::initializer_list<std::uint64_t> learners = {})
-    {
-        Configuration configuration;
-        for (const std::uint64_t number : numbers)
-            configuration.voters.push_back(S(number));
-        for (const std::uint64_t number : learners)
-            configuration.learners.push_back(S(number));
-        return configuration;
-    }
     static EntryPtr entryWith(std::uint64_t term, const Configuration& configuration)
     {
         Entry entry;

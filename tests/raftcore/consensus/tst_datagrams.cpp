@@ -59,9 +59,7 @@ private Q_SLOTS:
         TestCluster cluster(3);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.campaign(2);
         cluster.deliverAll();
         cluster.campaign(1);

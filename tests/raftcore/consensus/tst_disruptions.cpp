@@ -27,9 +27,7 @@ public:
         : cluster(setUp(nodes, rules, patient)), invariants(cluster)
     {
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.run(second / 5);
     }
     // Nothing from the ones reaches the others, for each pair.

@@ -126,9 +126,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         QVERIFY(cluster.raft(1).role() == Role::Leader);
         QCOMPARE(termsOf(cluster.raft(2).log()), termsOf(cluster.raft(1).log()));
         QCOMPARE(cluster.raft(1).log().lastIndex().value(), 11U);

@@ -16,30 +16,12 @@ using What = MembersChanging::What;
 class TestMembership : public QObject {
     Q_OBJECT
 
-    static Configuration voters(std::initializer_list<std::uint64_t> numbers, std::initializer_list<std::uint64_t> learners = {})
-    {
-        Configuration configuration;
-        for (const std::uint64_t number : numbers)
-            configuration.voters.push_back(S(number));
-        for (const std::uint64_t number : learners)
-            configuration.learners.push_back(S(number));
-        return configuration;
-    }
     static RaftOptions without(std::initializer_list<Rule> rules)
     {
         RaftOptions options;
         for (const Rule rule : rules)
             options.rules.set(rule, false);
         return options;
-    }
-    // The leader of term 1, whose blank entry everybody acknowledges.
-    static Machine leading(std::size_t nodes = 3, RaftOptions options = {})
-    {
-        Machine machine(nodes, {}, std::move(options));
-        machine.becomeLeader();
-        for (std::uint64_t peer = 2; peer <= nodes; ++peer)
-            machine.acknowledge(peer, 1);
-        return machine;
     }
     static Machine atOnce(std::size_t nodes = 3) { return leading(nodes, without({Rule::CatchUpFirst})); }
     static std::vector<What> whatsOf(const Machine& machine)

@@ -246,9 +246,7 @@ private Q_SLOTS:
     void aRestartKeepsTermVoteAndLogAndForgetsTheRest()
     {
         TestCluster cluster(3);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.propose(1, "x");
         cluster.deliverAll();
         QCOMPARE(cluster.raft(1).commitIndex().value(), 2U);
@@ -299,9 +297,7 @@ private Q_SLOTS:
         ClusterSetup setup = ClusterSetup::ofSize(3);
         setup.adjust = [](RaftOptions& options) { options.rules.set(Rule::SaveCommitIndex, true); };
         TestCluster cluster(setup);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.propose(1, "x");
         cluster.deliverAll();
         QCOMPARE(cluster.disk(1).durable().commitIndex.value(), 2U);

@@ -300,9 +300,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(1);
         cluster.advance(Duration(160'000));
         cluster.campaign(2); // asks beforehand: S3 will answer in term 2
@@ -351,9 +349,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(3);
         cluster.advance(Duration(160'000));
         cluster.heartbeat(1);
@@ -430,9 +426,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(1);
         cluster.campaign(3); // too soon: S2 has just heard S1
         cluster.deliverAll();
@@ -449,9 +443,7 @@ private Q_SLOTS:
         ClusterSetup setup = ClusterSetup::ofSize(3);
         setup.adjust = [](RaftOptions& options) { options.rules.set(Rule::PreVote, true); };
         TestCluster cluster(setup);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.crash(S(1));
         cluster.step(2, TimerExpired{Timer::Election});
         cluster.step(3, TimerExpired{Timer::Election});

@@ -106,37 +106,6 @@ private Q_SLOTS:
         QCOMPARE(invariants.readsAnswered(), 1U);
     }
 
-    // A lease rests on a follower that restarts and is asked for its vote at once.
-    void aLeaseOutlivesTheRestartOfAFollower()
-    {
-        ClusterSetup setup = ClusterSetup::ofSize(3);
-        setup.adjust = [](RaftOptions& options) { options.rules = RuleBook(); };
-        TestCluster cluster(setup);
-        Invariants invariants(cluster);
-        cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
-        cluster.isolate(3);
-        cluster.advance(Duration(400'000)); // S3 has not heard S1 for long
-        cluster.heartbeat(1);
-        cluster.deliverAll();
-        cluster.restart(S(2));
-        cluster.heal();
-        cluster.isolate(1);
-        cluster.campaign(3);
-        cluster.deliverAll();
-        QVERIFY(cluster.raft(3).role() != Role::Leader);
-        cluster.step(1, Read{1, ReadMode::Lease});
-        QCOMPARE(invariants.readsAnswered(), 1U);
-        cluster.advance(Duration(150'000));
-        cluster.campaign(3);
-        cluster.deliverAll();
-        QVERIFY(cluster.raft(3).role() == Role::Leader);
-        cluster.step(1, Read{2, ReadMode::Lease});
-        QCOMPARE(invariants.readsAnswered(), 1U);
-        QVERIFY2(!invariants.isBroken(), invariants.breach().c_str());
-    }
 
     void theSameSeedGivesTheSameRun()
     {

@@ -383,9 +383,7 @@ private Q_SLOTS:
     void aRoundOfAnEarlierTermConfirmsNoRead()
     {
         TestCluster cluster(ClusterSetup::ofSize(3));
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.heartbeat(1);
         const Packet heartbeat = cluster.packets().at(0);
         cluster.deliverAll();

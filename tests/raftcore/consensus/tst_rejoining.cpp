@@ -18,9 +18,7 @@ class TestRejoining : public QObject {
         explicit Watched(std::size_t nodes) : cluster(nodes), invariants(cluster)
         {
             cluster.watch(&invariants);
-            cluster.start();
-            cluster.campaign(1);
-            cluster.deliverAll();
+            cluster.startLedBy(1);
         }
         void beat(std::uint64_t leader, int times = 1)
         {

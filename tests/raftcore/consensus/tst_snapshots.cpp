@@ -303,9 +303,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(3);
         for (int i = 0; i < 20; ++i)
             cluster.propose(1, "x" + std::to_string(i));

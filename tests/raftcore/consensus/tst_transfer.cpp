@@ -16,15 +16,6 @@ using What = TransferChanged::What;
 class TestTransfer : public QObject {
     Q_OBJECT
 
-    // The leader of term 1, whose blank entry everybody acknowledges.
-    static Machine leading(std::size_t nodes = 3, RaftOptions options = {})
-    {
-        Machine machine(nodes, {}, std::move(options));
-        machine.becomeLeader();
-        for (std::uint64_t peer = 2; peer <= nodes; ++peer)
-            machine.acknowledge(peer, 1);
-        return machine;
-    }
     static Machine notHeardOfS2() // of three; it leads with two entries
     {
         Machine machine(3);
@@ -117,9 +108,7 @@ private Q_SLOTS:
         TestCluster cluster(setup);
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.isolate(3);
         for (int i = 0; i < 80; ++i)
             cluster.propose(1, "x");
@@ -345,9 +334,7 @@ private Q_SLOTS:
         TestCluster cluster(withAllRules(3));
         Invariants invariants(cluster);
         cluster.watch(&invariants);
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.heartbeat(1);
         cluster.deliverAll();
         for (const std::uint64_t to : {2U, 1U, 3U}) {
@@ -372,9 +359,7 @@ private Q_SLOTS:
     void whenTheTargetDiesTheLeaderGoesOn()
     {
         TestCluster cluster(withAllRules(3));
-        cluster.start();
-        cluster.campaign(1);
-        cluster.deliverAll();
+        cluster.startLedBy(1);
         cluster.run(Duration(100'000));
         cluster.crash(S(2));
         cluster.step(1, TransferLeadership{S(2)});

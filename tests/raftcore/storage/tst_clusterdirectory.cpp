@@ -13,24 +13,14 @@
 
 using namespace raft;
 using namespace raft::storage;
+using testclass::contentsOf;
+using testclass::put;
 using raft::storage::test::Model;
 using raft::storage::test::same;
 
 namespace {
 
 const std::vector<NodeId> fiveNodes{NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S4"), NodeId("S5")};
-
-QByteArray contentsOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
-bool put(const QString& path, const QByteArray& bytes)
-{
-    QFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
-}
 
 // A node that writes one entry after another, as fast as its disk allows, until told to stop.
 class Node {
@@ -488,4 +478,5 @@ int main(int argc, char** argv)
     TestClusterDirectory test;
     return QTest::qExec(&test, argc, argv);
 }
+#include "tests/support/files.h"
 #include "tst_clusterdirectory.moc"

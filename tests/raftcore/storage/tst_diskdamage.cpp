@@ -3,6 +3,7 @@
 #include "diskfixture.h"
 #include "raftcore/storage/schema.h"
 #include "raftcore/storage/sqlitefile.h"
+#include "tests/support/files.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -23,23 +24,13 @@ namespace tst_diskdamage {
 
 using namespace raft;
 using namespace raft::storage;
+using testclass::contentsOf;
+using testclass::put;
 using raft::storage::test::digest;
 using raft::storage::test::Model;
 using raft::storage::test::same;
 
 namespace {
-
-QByteArray contentsOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
-bool put(const QString& path, const QByteArray& bytes)
-{
-    QFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
-}
 
 bool changeFromOutside(const QString& path, const QString& sql)
 {

@@ -121,4 +121,24 @@ inline RequestVote ask(std::uint64_t term, std::uint64_t from, std::uint64_t las
     return {Term(term), S(from), Index(last), Term(lastTerm), false, false};
 }
 
+// The leader of term 1, whose blank entry everybody acknowledges.
+inline Machine leading(std::size_t nodes = 3, RaftOptions options = {})
+{
+    Machine machine(nodes, {}, std::move(options));
+    machine.becomeLeader();
+    for (std::uint64_t peer = 2; peer <= nodes; ++peer)
+        machine.acknowledge(peer, 1);
+    return machine;
+}
+
+inline Configuration voters(std::initializer_list<std::uint64_t> numbers, std::initializer_list<std::uint64_t> learners = {})
+{
+    Configuration configuration;
+    for (const std::uint64_t number : numbers)
+        configuration.voters.push_back(S(number));
+    for (const std::uint64_t number : learners)
+        configuration.learners.push_back(S(number));
+    return configuration;
+}
+
 } // namespace raft::test

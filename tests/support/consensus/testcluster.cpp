@@ -34,6 +34,13 @@ void TestCluster::start()
         begin(member);
 }
 
+void TestCluster::startLedBy(std::uint64_t number)
+{
+    start();
+    campaign(number);
+    deliverAll();
+}
+
 Member& TestCluster::add(const NodeId& id)
 {
     assert(m_members.size() < mostMembers);

@@ -57,6 +57,7 @@ public:
 
     void watch(StepWatcher* watcher) { m_watchers.push_back(watcher); }
     void start(); // all nodes
+    void startLedBy(std::uint64_t number); // That node campaigns, and every packet is delivered.
     Member& add(const NodeId& id); // a new one with an empty disk, which belongs to no cluster yet; it comes up
 
     // What happens to a node; does nothing to one that is down. The last effects are kept.

@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/testclass.h"
+#include "tests/ui/logs/longlogs.h"
 #include "ui/cluster/frames.h"
 #include "ui/cluster/knownplaces.h"
 #include "ui/cluster/picture.h"
@@ -17,6 +18,7 @@ namespace tst_layout {
 using namespace raft;
 using namespace raft::trace;
 using namespace ui::picture;
+using ui::test::clusterOf;
 
 namespace {
 
@@ -28,15 +30,6 @@ double distanceOf(QPointF a, QPointF b)
 NodeId nameOf(unsigned number)
 {
     return NodeId("S" + std::to_string(number));
-}
-
-ClusterState cluster(unsigned nodes)
-{
-    Header header;
-    for (unsigned i = 1; i <= nodes; ++i)
-        header.nodes.push_back(nameOf(i));
-    header.configuration = Configuration{header.nodes, {}, {}};
-    return ClusterState(header);
 }
 
 Look lookAt(QSizeF size, Arrangement arrangement = Arrangement::Ring)
@@ -88,7 +81,7 @@ private Q_SLOTS:
         QFETCH(int, arrangement);
         QFETCH(unsigned, nodes);
         for (const QSizeF size : {QSizeF(480, 420), QSizeF(720, 540), QSizeF(1100, 750), QSizeF(2560, 1300)}) {
-            const Picture picture = build(cluster(nodes), lookAt(size, static_cast<Arrangement>(arrangement)));
+            const Picture picture = build(clusterOf(nodes), lookAt(size, static_cast<Arrangement>(arrangement)));
             const QRectF area(QPointF(), size);
             for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
                 const NodeShape& node = picture.nodes[i];
@@ -107,7 +100,7 @@ private Q_SLOTS:
     {
         for (const QSizeF size : {QSizeF(950, 400), QSizeF(660, 400), QSizeF(950, 330), QSizeF(1400, 450)}) {
             for (unsigned nodes = 3; nodes <= 9; ++nodes) {
-                ClusterState state = cluster(nodes);
+                ClusterState state = clusterOf(nodes);
                 for (NodeState& node : state.nodes) {
                     node.up = true;
                     node.role = Role::Candidate;
@@ -139,22 +132,22 @@ private Q_SLOTS:
     {
         Look look = lookAt({780, 315});
         look.scale = 2;
-        const Picture picture = build(cluster(5), look);
+        const Picture picture = build(clusterOf(5), look);
         for (const NodeShape& node : picture.nodes)
             QVERIFY(QRectF(QPointF(), look.size).contains(node.label));
     }
 
     void aLargeGridHasRoomForNamesAndLogs()
     {
-        QVERIFY(!build(cluster(50), lookAt({1100, 750})).labelled);
-        QVERIFY(build(cluster(50), lookAt({1100, 750}, Arrangement::Grid)).labelled);
+        QVERIFY(!build(clusterOf(50), lookAt({1100, 750})).labelled);
+        QVERIFY(build(clusterOf(50), lookAt({1100, 750}, Arrangement::Grid)).labelled);
     }
 
     void whereNodesStandIsKnownAgainForTheSameNodes()
     {
         QTemporaryDir directory;
         const QString file = directory.filePath(QStringLiteral("places.ini"));
-        const KnownPlaces::Nodes five = cluster(5).members()->voters, seven = cluster(7).members()->voters;
+        const KnownPlaces::Nodes five = clusterOf(5).members()->voters, seven = clusterOf(7).members()->voters;
         Layout said;
         said.move(nameOf(4), {0.25, 0.75});
         {
@@ -180,7 +173,7 @@ private Q_SLOTS:
     {
         QTemporaryDir directory;
         QSettings settings(directory.filePath(QStringLiteral("places.ini")), QSettings::IniFormat);
-        const KnownPlaces::Nodes five = cluster(5).members()->voters;
+        const KnownPlaces::Nodes five = clusterOf(5).members()->voters;
         for (const char* words : {"", "{", "[1,null,{}]", R"([{"nodes":["S1","S2","S3","S4","S5"],"moved":{"S1":[9,-9],"":[],"S2":"?"}}])"}) {
             settings.setValue(QStringLiteral("picture/places"), QByteArray(words));
             KnownPlaces known;
@@ -198,7 +191,7 @@ private Q_SLOTS:
         for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Free}) {
             for (const unsigned nodes : {5U, 9U, 12U, 30U}) {
                 for (const unsigned modulus : {2U, 3U}) {
-                    ClusterState state = cluster(nodes);
+                    ClusterState state = clusterOf(nodes);
                     std::vector<std::vector<NodeId>> groups(modulus);
                     for (unsigned i = 1; i <= nodes; ++i)
                         groups[i % 5 % modulus].push_back(nameOf(i));
@@ -248,7 +241,7 @@ private Q_SLOTS:
     // Far away colour, role and term; closer, names and logs; near, what the entries hold.
     void theCloserOneLooksTheMoreThereIsToRead()
     {
-        ClusterState state = cluster(50);
+        ClusterState state = clusterOf(50);
         Entry entry;
         entry.data = "set x 1";
         for (NodeState& node : state.nodes)
@@ -272,7 +265,7 @@ private Q_SLOTS:
     {
         Look look = lookAt({1100, 750});
         look.layout.camera = Camera().zoomed(2.5, {900, 200}, look.size);
-        const Picture picture = build(cluster(5), look);
+        const Picture picture = build(clusterOf(5), look);
         for (const NodeShape& node : picture.nodes)
             QCOMPARE(picture.subjectAt(node.center), ui::Subject(ui::NodeRef{node.id}));
     }
@@ -281,29 +274,29 @@ private Q_SLOTS:
     {
         Look look = lookAt({1100, 750}, Arrangement::Free);
         look.layout.move(nameOf(2), {0.25, 0.5});
-        QVERIFY(distanceOf(build(cluster(5), look).node(nameOf(2))->center, {275, 375}) < 0.01);
+        QVERIFY(distanceOf(build(clusterOf(5), look).node(nameOf(2))->center, {275, 375}) < 0.01);
         look.size = {500, 400};
-        QVERIFY(distanceOf(build(cluster(5), look).node(nameOf(2))->center, {125, 200}) < 0.01);
+        QVERIFY(distanceOf(build(clusterOf(5), look).node(nameOf(2))->center, {125, 200}) < 0.01);
     }
 
     void nodesTravelFromOldPlacesToNewOnes()
     {
         Look look = lookAt({1100, 750});
-        const Picture ring = build(cluster(5), look);
+        const Picture ring = build(clusterOf(5), look);
         look.layout.arrangement = Arrangement::Grid;
-        const Picture grid = build(cluster(5), look);
+        const Picture grid = build(clusterOf(5), look);
         for (const NodeShape& node : ring.nodes)
             look.before.emplace_back(node.id, node.center);
         look.radiusBefore = ring.radius;
         look.way = 0;
-        QCOMPARE(build(cluster(5), look).nodes[3].center, ring.nodes[3].center);
+        QCOMPARE(build(clusterOf(5), look).nodes[3].center, ring.nodes[3].center);
         look.way = 0.5;
-        QVERIFY(distanceOf(build(cluster(5), look).nodes[3].center, (ring.nodes[3].center + grid.nodes[3].center) / 2) < 0.01);
+        QVERIFY(distanceOf(build(clusterOf(5), look).nodes[3].center, (ring.nodes[3].center + grid.nodes[3].center) / 2) < 0.01);
     }
 
     void manyPacketsOnALinkAreAFlowWithTheirNumber()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         for (std::uint64_t i = 1; i <= mostSingle; ++i) {
             const PacketState packet = packetOn(i, 1, 2, Time(0), Time(1'000'000));
             state.inFlight.emplace(packet.id, packet);
@@ -331,7 +324,7 @@ private Q_SLOTS:
 
     void aDirectionHasOneRibbonWhichEndsWherePacketsAreLost()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         state.faults.push_back({1, fault::Partition{{}, {{nameOf(1), nameOf(2)}, {nameOf(3)}}}, {}, 0});
         for (std::uint64_t i = 1; i <= 20; ++i) { // The first one to S3 arrived before the partition.
             PacketState packet = packetOn(i, 1, i % 2 == 0 ? 2 : 3, Time(90'000), Time(100'000));
@@ -353,7 +346,7 @@ private Q_SLOTS:
 
     void packetsThatPassInAFewFramesAreAFlow()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         state.inFlight.emplace(PacketId{1, 0}, packetOn(1, 1, 2, Time(100'000), Time(112'000)));
         for (std::uint64_t i = 2; i <= 9; ++i)
             state.ended.push_back({packetOn(i, 1, 2, Time(90'000), Time(100'000)), i == 5 ? std::optional(LossCause::Loss) : std::nullopt, Time(100'000), i});

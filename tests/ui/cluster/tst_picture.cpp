@@ -7,6 +7,7 @@
 #include "tests/support/syntheticcluster.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
+#include "tests/ui/logs/longlogs.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/cluster/picture.h"
@@ -19,21 +20,14 @@ namespace tst_picture {
 using namespace raft;
 using namespace raft::trace;
 using namespace ui::picture;
+using ui::test::clusterOf;
+using ui::test::entryOf;
 
 namespace {
 
 double distanceOf(QPointF a, QPointF b)
 {
     return std::hypot(a.x() - b.x(), a.y() - b.y());
-}
-
-ClusterState cluster(unsigned nodes)
-{
-    Header header;
-    for (unsigned i = 1; i <= nodes; ++i)
-        header.nodes.emplace_back("S" + std::to_string(i));
-    header.configuration = Configuration{header.nodes, {}, {}};
-    return ClusterState(header);
 }
 
 Look lookAt(QSizeF size, Time playhead = {})
@@ -43,13 +37,6 @@ Look lookAt(QSizeF size, Time playhead = {})
     look.playhead = playhead;
     look.fade = Duration(20'000);
     return look;
-}
-
-EntryPtr entryOf(unsigned term)
-{
-    Entry entry;
-    entry.term = Term(term);
-    return std::make_shared<const Entry>(entry);
 }
 
 PacketState packetFrom(const char* from, const char* to)
@@ -83,7 +70,7 @@ private Q_SLOTS:
     {
         QFETCH(unsigned, nodes);
         for (const QSizeF size : {QSizeF(380, 420), QSizeF(720, 540), QSizeF(1100, 750), QSizeF(1900, 500)}) {
-            const Picture picture = build(cluster(nodes), lookAt(size));
+            const Picture picture = build(clusterOf(nodes), lookAt(size));
             const QRectF area(QPointF(), size);
             QCOMPARE(picture.nodes.size(), std::size_t(nodes));
             for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
@@ -99,7 +86,7 @@ private Q_SLOTS:
 
     void eachDirectionHasALaneOfItsOwn()
     {
-        const Picture picture = build(cluster(5), lookAt({720, 540}));
+        const Picture picture = build(clusterOf(5), lookAt({720, 540}));
         const LinkShape there = linkBetween(picture.nodes[0], picture.nodes[2]), back = linkBetween(picture.nodes[2], picture.nodes[0]);
         QVERIFY(distanceOf(there.at(0.5), back.at(0.5)) > 12);
         QVERIFY(distanceOf(there.centered().at(0.3), back.centered().at(0.7)) < 0.01); // An idle link is one line.
@@ -109,7 +96,7 @@ private Q_SLOTS:
 
     void aPacketsPlaceFollowsFromTheTimeAlone()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.inFlight.emplace(PacketId{1, 0}, packetFrom("S1", "S3"));
         double before = -1;
         for (const std::int64_t t : {1'000, 1'250, 1'500, 1'750, 2'000}) {
@@ -126,7 +113,7 @@ private Q_SLOTS:
 
     void aLostPacketDiesWhereItWas()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.ended.push_back({packetFrom("S1", "S3"), LossCause::Loss, Time(1'400), 9});
         Picture picture = build(state, lookAt({720, 540}, Time(1'500)));
         LinkShape lane = linkBetween(picture.nodes[0], picture.nodes[2]);
@@ -145,7 +132,7 @@ private Q_SLOTS:
 
     void heartbeatsGoWhenTheyAreNotWanted()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         PacketState packet = packetFrom("S1", "S2");
         packet.msg = std::make_shared<const Message>(AppendEntries{});
         state.inFlight.emplace(packet.id, packet);
@@ -158,7 +145,7 @@ private Q_SLOTS:
 
     void aVoteLeadsFromItsVoterToItsCandidate()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         NodeState& candidate = state.nodes[0];
         candidate.up = true;
         candidate.role = Role::Candidate;
@@ -174,7 +161,7 @@ private Q_SLOTS:
 
     void withManyNodesOnlyTheCandidateInFocusHasArrows()
     {
-        ClusterState state = cluster(50);
+        ClusterState state = clusterOf(50);
         for (std::size_t i = 0; i < 50; ++i) {
             state.nodes[i].up = true;
             if (i < 2)
@@ -197,7 +184,7 @@ private Q_SLOTS:
 
     void theTimerIsWhatIsLeftOfIt()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         state.nodes[0].up = true;
         state.nodes[0].electionTimer = ArmedTimer{Time(1'000), Time(5'000)};
         QCOMPARE(build(state, lookAt({720, 540}, Time(2'000))).nodes[0].timerLeft, std::optional(0.75));
@@ -209,7 +196,7 @@ private Q_SLOTS:
     void aLongLogTakesNoMoreRoomThanAShortOne()
     {
         const auto withLogs = [](std::uint64_t entries) {
-            ClusterState state = cluster(5);
+            ClusterState state = clusterOf(5);
             for (NodeState& node : state.nodes) {
                 for (std::uint64_t i = 0; i < entries; ++i)
                     node.log.append(std::make_shared<const Entry>());
@@ -233,7 +220,7 @@ private Q_SLOTS:
     void noBorderCrossesALinkThatWorks()
     {
         for (unsigned code = 0; code < 1024; ++code) { // each of five nodes is in neither group, in one, or in both
-            ClusterState state = cluster(5);
+            ClusterState state = clusterOf(5);
             std::vector<std::vector<NodeId>> groups(2);
             for (unsigned bit = 0; bit < 10; ++bit) {
                 if ((code >> bit & 1U) != 0)
@@ -257,7 +244,7 @@ private Q_SLOTS:
     {
         const std::vector<NodeId> s1{NodeId("S1")}, s2{NodeId("S2")};
         const auto drawn = [](const Fault& fault) {
-            ClusterState state = cluster(2);
+            ClusterState state = clusterOf(2);
             state.faults.push_back({1, fault, Time(), 1});
             QByteArray looks;
             for (const LinkShape& link : build(state, lookAt({720, 540})).links)
@@ -282,7 +269,7 @@ private Q_SLOTS:
 
     void onlyARuleThatRaftNeedsIsWorthAWarning()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         Look look = lookAt({720, 540});
         look.badges = true;
         QVERIFY(build(state, look).notices.empty());
@@ -302,7 +289,7 @@ private Q_SLOTS:
 
     void preVotesAreNotCalledVotes()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.nodes[0].up = state.nodes[1].up = true;
         state.nodes[0].role = Role::PreCandidate;
         state.nodes[1].role = Role::Candidate;
@@ -317,7 +304,7 @@ private Q_SLOTS:
     void everyPartitionShowsWhoCanCommit()
     {
         for (unsigned code = 0; code < 243; ++code) {
-            ClusterState state = cluster(5);
+            ClusterState state = clusterOf(5);
             std::vector<std::vector<NodeId>> groups(3);
             for (unsigned rest = code; NodeState& node : state.nodes) {
                 node.up = true;
@@ -343,7 +330,7 @@ private Q_SLOTS:
 
     void aBridgeIsOnBothSides()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.faults.push_back({1, fault::Partition{"bridge", {{NodeId("S1"), NodeId("S2"), NodeId("S3")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}}, Time(), 1});
         const Picture picture = build(state, lookAt({720, 540}));
         QCOMPARE(picture.sides.size(), 2U);
@@ -368,7 +355,7 @@ private Q_SLOTS:
         QFETCH(int, groupSize);
         QFETCH(int, step);
         QFETCH(QString, label);
-        ClusterState state = cluster(static_cast<unsigned>(nodes));
+        ClusterState state = clusterOf(static_cast<unsigned>(nodes));
         std::vector<std::vector<NodeId>> groups;
         for (int first = 0; first + step <= nodes; first += step) {
             groups.emplace_back();
@@ -384,7 +371,7 @@ private Q_SLOTS:
 
     void aSideCountsOnlyTheNodesThatCanVote()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         for (NodeState& node : state.nodes)
             node.up = node.id != NodeId("S2");
         state.faults.push_back({1, fault::Partition{"free", {{NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S4")}, {NodeId("S5")}}}, Time(), 1});
@@ -395,7 +382,7 @@ private Q_SLOTS:
 
     void aStarIsOneSideThatNamesItsCenter()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         std::vector<std::vector<NodeId>> groups;
         for (NodeState& node : state.nodes) {
             node.up = true;
@@ -410,7 +397,7 @@ private Q_SLOTS:
 
     void theClientWaitsAndThenHasItsReply()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         Look look = lookAt({720, 540});
         look.client = true;
         Requested request;
@@ -446,7 +433,7 @@ private Q_SLOTS:
         for (const QSizeF size : {QSizeF(690, 450), QSizeF(1036, 510), QSizeF(1036, 680), QSizeF(1500, 850)}) {
             for (const unsigned nodes : {3U, 4U, 5U, size.width() > 1000 ? 7U : 2U}) { // In a small picture, seven leave no gap.
                 for (unsigned code = 0; code < nodes * nodes; ++code) {
-                    ClusterState state = cluster(nodes);
+                    ClusterState state = clusterOf(nodes);
                     state.nodes[code / nodes].up = true;
                     state.nodes[code / nodes].role = Role::Leader;
                     Requested request;
@@ -478,7 +465,7 @@ private Q_SLOTS:
             append.entries.push_back(entryOf(term));
         packet.msg = std::make_shared<const Message>(append);
         const auto shown = [&packet](unsigned nodes, unsigned packets, bool isSlow) {
-            ClusterState state = cluster(nodes);
+            ClusterState state = clusterOf(nodes);
             for (packet.id.number = 1; packet.id.number <= packets; ++packet.id.number)
                 state.inFlight.emplace(packet.id, packet);
             Look look = lookAt({1036, 680}, Time(1'500));
@@ -500,7 +487,7 @@ private Q_SLOTS:
 
     void onlyEntriesThatAreAcceptedLandInTheLog()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.ended.push_back({packetFrom("S1", "S3"), std::nullopt, Time(2'000), 9});
         const auto at = [&state](std::int64_t time) {
             Look look = lookAt({1036, 680}, Time(time));
@@ -585,7 +572,7 @@ private Q_SLOTS:
     // Two leaders, one on each side of a partition: each server goes by the configuration that it has itself.
     void aVoterIsDrawnAsItKnowsItself()
     {
-        ClusterState state = cluster(4);
+        ClusterState state = clusterOf(4);
         for (NodeState& node : state.nodes) {
             node.up = true;
             node.configuration = Configuration{{NodeId("S1"), NodeId("S2")}, {}, {NodeId("S3")}};
@@ -601,7 +588,7 @@ private Q_SLOTS:
 
     void whatIsUnderThePointerIsFound()
     {
-        ClusterState state = cluster(5);
+        ClusterState state = clusterOf(5);
         state.inFlight.emplace(PacketId{1, 0}, packetFrom("S1", "S3"));
         const Picture picture = build(state, lookAt({720, 540}, Time(1'500)));
         QCOMPARE(picture.subjectAt(picture.nodes[3].center), ui::Subject(ui::NodeRef{NodeId("S4")}));
@@ -613,7 +600,7 @@ private Q_SLOTS:
 
     void aDrawnLinePartsItsTwoSides()
     {
-        const Picture picture = build(cluster(5), lookAt({720, 540}));
+        const Picture picture = build(clusterOf(5), lookAt({720, 540}));
         const QPointF middle = picture.middle;
         QPolygonF line;
         for (int i = 0; i <= 10; ++i)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/files.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
@@ -26,6 +27,7 @@ namespace tst_pictures {
 using namespace raft;
 using namespace ui;
 using namespace ui::exports;
+using testclass::contentsOf;
 
 namespace {
 
@@ -65,12 +67,6 @@ int colorsIn(const QImage& image)
             colors.insert(image.pixel(x, y));
     }
     return static_cast<int>(colors.size());
-}
-
-QByteArray contentsOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 QString told(const trace::TraceStore& run, const TranscriptOptions& options, std::uint64_t* count = nullptr)

@@ -8,16 +8,21 @@
 
 namespace ui::test {
 
+inline raft::trace::ClusterState clusterOf(unsigned nodes) // None of them is up.
+{
+    raft::trace::Header header;
+    for (unsigned i = 1; i <= nodes; ++i)
+        header.nodes.emplace_back("S" + std::to_string(i));
+    header.configuration = raft::Configuration::ofVoters(header.nodes);
+    return raft::trace::ClusterState(header);
+}
+
 // A cluster whose logs are long. They share their entries, so that fifty of a million take little more than one. The terms
 // change every tenth of the log; the first node leads.
 inline raft::trace::ClusterState longLogs(unsigned nodes, std::uint64_t entries)
 {
     using namespace raft;
-    trace::Header header;
-    for (unsigned i = 1; i <= nodes; ++i)
-        header.nodes.emplace_back("S" + std::to_string(i));
-    header.configuration = Configuration::ofVoters(header.nodes);
-    trace::ClusterState state(header);
+    trace::ClusterState state = clusterOf(nodes);
     Log log;
     EntryPtr entry;
     for (std::uint64_t i = 0; i < entries; ++i) {

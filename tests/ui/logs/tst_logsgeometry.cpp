@@ -10,26 +10,8 @@ namespace tst_logsgeometry {
 using namespace raft;
 using namespace raft::trace;
 using namespace ui::logs;
-
-namespace {
-
-ClusterState cluster(unsigned nodes)
-{
-    Header header;
-    for (unsigned i = 1; i <= nodes; ++i)
-        header.nodes.emplace_back("S" + std::to_string(i));
-    header.configuration = Configuration{header.nodes, {}, {}};
-    return ClusterState(header);
-}
-
-EntryPtr entryOf(std::uint64_t term)
-{
-    Entry entry;
-    entry.term = Term(term);
-    return std::make_shared<const Entry>(entry);
-}
-
-} // namespace
+using ui::test::clusterOf;
+using ui::test::entryOf;
 
 class LogsGeometryTest : public QObject {
     Q_OBJECT
@@ -37,7 +19,7 @@ class LogsGeometryTest : public QObject {
 private Q_SLOTS:
     void aLongLogShowsRunsAndWhereAShortOneEnds()
     {
-        ClusterState state = cluster(2);
+        ClusterState state = clusterOf(2);
         for (std::uint64_t i = 1; i <= 200; ++i) {
             state.nodes[0].log.append(entryOf(i <= 195 ? 11 : 12));
             if (i <= 30)
@@ -54,7 +36,7 @@ private Q_SLOTS:
 
     void aDeletedEntryStaysInItsCellAndARequestStandsUnderItsIndexes()
     {
-        ClusterState state = cluster(2);
+        ClusterState state = clusterOf(2);
         for (const std::uint64_t term : {1U, 3U})
             state.nodes[0].log.append(entryOf(term));
         ui::scene::Scene scene;
@@ -86,7 +68,7 @@ private Q_SLOTS:
 
     void anIndexStandsInTheSameColumnEverywhere()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         for (NodeState& node : state.nodes) {
             for (int i = 0; i < 6; ++i)
                 node.log.append(entryOf(1));
@@ -111,7 +93,7 @@ private Q_SLOTS:
 
     void everyLeaderHasACrownAndKeepsItsRow()
     {
-        ClusterState state = cluster(30);
+        ClusterState state = clusterOf(30);
         for (const std::size_t leader : {4U, 8U}) {
             state.nodes[leader].up = true;
             state.nodes[leader].role = Role::Leader;
@@ -123,7 +105,7 @@ private Q_SLOTS:
 
     void committedAndDurableEntriesAreToldApart()
     {
-        ClusterState state = cluster(3);
+        ClusterState state = clusterOf(3);
         for (NodeState& node : state.nodes)
             node.up = true;
         NodeState& leader = state.nodes[0];
@@ -148,7 +130,7 @@ private Q_SLOTS:
     // After a restart nobody knows of a commit, and whoever is down has not been read.
     void withoutALeaderTheMostUpToDateOfThoseThatRunIsComparedWith()
     {
-        ClusterState state = cluster(4);
+        ClusterState state = clusterOf(4);
         for (NodeState& node : state.nodes)
             node.up = node.id != NodeId("S1");
         for (const std::size_t node : {1U, 2U, 3U})
@@ -161,7 +143,7 @@ private Q_SLOTS:
 
     void onlyWhatIsInSightIsLaidOut()
     {
-        ClusterState state = cluster(1);
+        ClusterState state = clusterOf(1);
         const EntryPtr entry = entryOf(1);
         for (int i = 0; i < 1'000'000; ++i)
             state.nodes[0].log.append(entry);
@@ -177,7 +159,7 @@ private Q_SLOTS:
 
     void theEndOfALogWithVeryLargeIndexesCanBeReached()
     {
-        ClusterState state = cluster(1);
+        ClusterState state = clusterOf(1);
         const Index base(1'798'572'518'098'578);
         state.nodes[0].log = Log(base, Term(1));
         for (int i = 0; i < 3; ++i)

@@ -8,6 +8,20 @@
 
 namespace raft::test {
 
+inline TraceBuilder threeStarted()
+{
+    TraceBuilder t({"S1", "S2", "S3"});
+    t.startAll();
+    return t;
+}
+
+inline TraceBuilder threeLedByS1() // S2 has voted for it.
+{
+    TraceBuilder t = threeStarted();
+    t.elect("S1", {"S2"});
+    return t;
+}
+
 inline std::vector<trace::Violated> judged(const TraceBuilder& trace)
 {
     check::SafetyMonitor monitor(trace.header);

@@ -47,9 +47,7 @@ namespace {
 
 TraceBuilder led()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     return t;
 }
 

@@ -260,8 +260,7 @@ void MonitorCommitsTest::aLeaderThatLacksAChosenEntry()
 
 void MonitorCommitsTest::aLateLeaderOfAnEarlierTermOwesNothing()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S3"); // term 1
     t.persist("S3");
     t.ask("S3", "S2");
@@ -323,9 +322,7 @@ void MonitorCommitsTest::aCommitIndexStartsAnewInANewIncarnation()
 
 void MonitorCommitsTest::aMatchThatIsNotDurable()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "a");
     t.persist("S1");
     t.term("S3", 1);
@@ -374,9 +371,7 @@ void MonitorCommitsTest::anOldAnswerToADeposedLeaderIsTrueStill()
 
 void MonitorCommitsTest::entriesAcceptedBeforeTheyAreDurable()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "a");
     t.term("S3", 1);
     const auto appended = t.append("S3", "a");

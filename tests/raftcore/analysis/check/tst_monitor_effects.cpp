@@ -208,9 +208,7 @@ void MonitorEffectsTest::aDiskThatLostDurableEntries()
 void MonitorEffectsTest::anUnheardWriteMaySurviveACrash()
 {
     for (const std::uint64_t survived : {0U, 1U, 2U, 3U}) {
-        TraceBuilder t({"S1", "S2", "S3"});
-        t.startAll();
-        t.elect("S1", {"S2"});
+        TraceBuilder t = threeLedByS1();
         t.append("S1", "a");
         t.write("S1");
         t.append("S1", "b");
@@ -236,9 +234,7 @@ void MonitorEffectsTest::anUnheardWriteMaySurviveACrash()
 
 void MonitorEffectsTest::aLateDurableIsNoPromiseForWhatReplacedIt()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "old");
     t.write("S1"); // not durable yet
     t.elect("S2", {"S3"});
@@ -386,9 +382,7 @@ void MonitorEffectsTest::twoLeasesAtOneTime()
 
 void MonitorEffectsTest::aRetryOutsideOfASessionMayTakeEffectAgain()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.request("S1", "client", 1, {"add x"});
     t.request("S2", "client", 1, {"add x"});
     t.append("S1", t.entry(1, "add x", "client", 1));
@@ -401,9 +395,7 @@ void MonitorEffectsTest::aRetryOutsideOfASessionMayTakeEffectAgain()
 
 void MonitorEffectsTest::aRetryInASessionTakesEffectOnce()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.request("S1", "client", 1, {"add x"});
     t.request("S2", "client", 1, {"add x"});
     Entry entry = *t.entry(1, "add x", "client", 1);

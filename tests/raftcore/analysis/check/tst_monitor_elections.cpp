@@ -47,9 +47,7 @@ private Q_SLOTS:
 
 void MonitorElectionsTest::electionsInTermsOfTheirOwnAreSilent()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.elect("S2", {"S3", "S1"});
     t.elect("S1", {"S2", "S3"});
     QCOMPARE(verdictOn(t), QString());
@@ -75,8 +73,7 @@ void MonitorElectionsTest::twoLeadersInOneTerm()
 
 void MonitorElectionsTest::aLeaderElectedTwiceInOneTerm()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto first = t.elect("S1", {"S2"});
     t.role("S1", Role::Follower);
     QCOMPARE(verdictOn(t), QString());
@@ -86,8 +83,7 @@ void MonitorElectionsTest::aLeaderElectedTwiceInOneTerm()
 
 void MonitorElectionsTest::aSecondVoteInOneTerm()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     for (const char* candidate : {"S1", "S3"}) {
         t.campaign(candidate);
         t.persist(candidate);
@@ -110,8 +106,7 @@ void MonitorElectionsTest::aSecondVoteAfterARestart_data()
 void MonitorElectionsTest::aSecondVoteAfterARestart()
 {
     QFETCH(const bool, durable);
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.persist("S1");
     t.ask("S1", "S2");
@@ -133,8 +128,7 @@ void MonitorElectionsTest::aSecondVoteAfterARestart()
 
 void MonitorElectionsTest::theSameVoteAgainIsSilent()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.persist("S1");
     t.ask("S1", "S2");
@@ -148,8 +142,7 @@ void MonitorElectionsTest::theSameVoteAgainIsSilent()
 
 void MonitorElectionsTest::aVoteToldBeforeItIsDurable()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.persist("S1");
     t.ask("S1", "S2");
@@ -165,8 +158,7 @@ void MonitorElectionsTest::aVoteToldBeforeItIsDurable()
 
 void MonitorElectionsTest::aVoteMissingFromTheNextWrite()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.persist("S1");
     t.ask("S1", "S2");
@@ -177,8 +169,7 @@ void MonitorElectionsTest::aVoteMissingFromTheNextWrite()
 
 void MonitorElectionsTest::aDiskThatLostTheVote()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.write("S1");
     const auto durable = t.durable("S1");
@@ -214,8 +205,7 @@ void MonitorElectionsTest::aVoteForALogThatIsBehind()
     QFETCH(const int, candidateTerm);
     QFETCH(const int, candidateLength);
     QFETCH(const bool, allowed);
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     for (const char* node : {"S1", "S2"})
         t.term(node, 2);
     const auto fill = [&](const char* node, int length, int term) {
@@ -244,9 +234,7 @@ void MonitorElectionsTest::aVoteForALogThatIsBehind()
 
 void MonitorElectionsTest::aVoteForWhoNeverAsked()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.term("S3", 2);
     QCOMPARE(verdictOn(t), QString());
     const auto voted = t.vote("S3", "S1");
@@ -255,8 +243,7 @@ void MonitorElectionsTest::aVoteForWhoNeverAsked()
 
 void MonitorElectionsTest::aCandidateThatClaimsAnotherLog()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.campaign("S1");
     t.persist("S1");
     RequestVote request = t.requestOf("S1");
@@ -269,8 +256,7 @@ void MonitorElectionsTest::aCandidateThatClaimsAnotherLog()
 
 void MonitorElectionsTest::aCandidateThatAsksBeforeItsOwnVoteIsDurable()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto voted = t.campaign("S1");
     t.write("S1");
     const auto asked = t.events.size() + 1;
@@ -295,8 +281,7 @@ void MonitorElectionsTest::aLeaderWithoutAMajority()
 void MonitorElectionsTest::aVoteThatWasLostOnTheWayDoesNotCount()
 {
     for (const bool arrives : {true, false}) {
-        TraceBuilder t({"S1", "S2", "S3"});
-        t.startAll();
+        TraceBuilder t = threeStarted();
         t.campaign("S1");
         t.persist("S1");
         t.ask("S1", "S2");
@@ -374,8 +359,7 @@ void MonitorElectionsTest::theOnlyVoterElectsItselfOnceItsVoteIsDurable()
 
 void MonitorElectionsTest::aTermThatFalls()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto before = t.term("S2", 5);
     QCOMPARE(verdictOn(t), QString());
     const auto fell = t.term("S2", 4);
@@ -385,8 +369,7 @@ void MonitorElectionsTest::aTermThatFalls()
 void MonitorElectionsTest::aTermThatFallsAcrossARestart()
 {
     for (const bool durable : {true, false}) {
-        TraceBuilder t({"S1", "S2", "S3"});
-        t.startAll();
+        TraceBuilder t = threeStarted();
         t.term("S2", 5);
         t.write("S2");
         const auto wrote = durable ? t.durable("S2") : 0;
@@ -403,8 +386,7 @@ void MonitorElectionsTest::aTermThatFallsAcrossARestart()
 
 void MonitorElectionsTest::aMessageAboveItsSendersTerm()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto raised = t.term("S2", 3);
     t.persist("S2");
     t.exchange("S2", "S1", VoteRejected{Term(3), NodeId(), false});
@@ -418,8 +400,7 @@ void MonitorElectionsTest::aMessageAboveItsSendersTerm()
 
 void MonitorElectionsTest::anActInAnotherTerm()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto raised = t.term("S2", 3);
     const auto role = t.add("S2", RoleChanged{Role::Follower, Role::Candidate, Term(2), why::ElectionTimeout{}});
     QCOMPARE(verdictOn(t), finding("terms/role-in-other-term", "S2", 2, 0, {raised, role}));
@@ -435,9 +416,7 @@ std::vector<NodeId> servers(std::vector<const char*> names)
 // S1 leads three servers in term 1, with an entry of its own term committed.
 TraceBuilder settled()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "noop");
     t.persist("S1");
     t.replicate("S1", "S2", 1);

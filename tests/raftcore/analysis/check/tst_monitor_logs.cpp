@@ -32,9 +32,7 @@ private Q_SLOTS:
 
 void MonitorLogsTest::aLeaderThatTruncates()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "a");
     QCOMPARE(verdictOn(t), QString());
     const auto n = t.truncate("S1", 1);
@@ -43,9 +41,7 @@ void MonitorLogsTest::aLeaderThatTruncates()
 
 void MonitorLogsTest::aLeaderThatOverwrites()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "a");
     const auto n = t.add("S1", EntryAppended{Index(1), t.entry(1, "a")});
     QCOMPARE(verdictOn(t), finding("append only/leader-overwrote", "S1", 1, 1, {n}));
@@ -53,9 +49,7 @@ void MonitorLogsTest::aLeaderThatOverwrites()
 
 void MonitorLogsTest::aFollowerMayReplaceItsTail()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "lost"); // goes nowhere
     t.persist("S1");
     t.elect("S2", {"S3"});
@@ -69,9 +63,7 @@ void MonitorLogsTest::aFollowerMayReplaceItsTail()
 
 void MonitorLogsTest::oneIndexAndTermWithTwoEntries()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     const auto first = t.append("S1", "a");
     t.term("S3", 1);
     const auto other = t.append("S3", "b");
@@ -80,8 +72,7 @@ void MonitorLogsTest::oneIndexAndTermWithTwoEntries()
 
 void MonitorLogsTest::theSameEntryAfterDifferentOnes()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     for (const char* node : {"S1", "S2"})
         t.term(node, 3);
     t.append("S1", t.entry(1, "a"));
@@ -118,9 +109,7 @@ void MonitorLogsTest::aLostEntryIsRememberedAfterAnotherWasChosen()
 
 void MonitorLogsTest::aLeaderThatAppendsForAnotherTerm()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.elect("S1", {"S2"});
     t.append("S1", t.entry(2, "own"));
     QCOMPARE(verdictOn(t), QString());
@@ -139,8 +128,7 @@ void MonitorLogsTest::aLeaderThatAppendsForAnotherTerm()
 
 void MonitorLogsTest::termsThatFallAlongALog()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto raised = t.term("S1", 3);
     t.append("S1", t.entry(2, "a"));
     t.append("S1", t.entry(2, "b"));
@@ -151,8 +139,7 @@ void MonitorLogsTest::termsThatFallAlongALog()
 
 void MonitorLogsTest::anEntryOfATermNotReached()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto raised = t.term("S1", 3);
     const auto n = t.append("S1", t.entry(4, "a"));
     QCOMPARE(verdictOn(t), finding("log matching/entry-above-term", "S1", 4, 1, {raised, n}));
@@ -160,8 +147,7 @@ void MonitorLogsTest::anEntryOfATermNotReached()
 
 void MonitorLogsTest::aGapInALog()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.term("S1", 1);
     const auto n = t.add("S1", EntryAppended{Index(5), t.entry(1, "a")});
     QCOMPARE(verdictOn(t), finding("order/append-gap", "S1", 1, 5, {n}));
@@ -169,9 +155,7 @@ void MonitorLogsTest::aGapInALog()
 
 void MonitorLogsTest::chosenEntriesAreNeverTruncated()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
-    t.elect("S1", {"S2"});
+    TraceBuilder t = threeLedByS1();
     t.append("S1", "a");
     t.append("S1", "b");
     t.persist("S1");

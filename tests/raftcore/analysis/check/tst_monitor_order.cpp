@@ -53,8 +53,7 @@ void MonitorOrderTest::aGapInTheNumbers()
 void MonitorOrderTest::itsOwnViolationsMayBeFedBackOrNot()
 {
     for (const bool fedBack : {true, false}) {
-        TraceBuilder t({"S1", "S2", "S3"});
-        t.startAll();
+        TraceBuilder t = threeStarted();
         t.term("S2", 5);
         t.term("S2", 4);
         t.term("S2", 6);
@@ -179,8 +178,7 @@ void MonitorOrderTest::aPacketThatWasNeverSent()
 
 void MonitorOrderTest::aPacketForAnotherNode()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto sent = t.events.size() + 1;
     const PacketId id = t.send("S1", "S2", VoteRejected{});
     const auto n = t.add("S3", trace::PacketDelivered{id, NodeId("S1")});
@@ -189,8 +187,7 @@ void MonitorOrderTest::aPacketForAnotherNode()
 
 void MonitorOrderTest::aPacketFromAnotherNode()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     const auto sent = t.events.size() + 1;
     const PacketId id = t.send("S1", "S2", VoteRejected{});
     const auto n = t.add("S2", trace::PacketDelivered{id, NodeId("S3")});
@@ -280,8 +277,7 @@ void MonitorOrderTest::atMostAThousandAreSaid()
 // Every order of the events of a rich run, with numbers bent: the monitor may complain, and must not crash or stall.
 void MonitorOrderTest::strangeTracesNeverCrash()
 {
-    TraceBuilder t({"S1", "S2", "S3"});
-    t.startAll();
+    TraceBuilder t = threeStarted();
     t.elect("S1", {"S2", "S3"});
     for (std::uint64_t i = 1; i <= 4; ++i) {
         t.append("S1", t.entry(1, "set x 1", "client", i));
