@@ -54,7 +54,7 @@ class Turns(CourseTest):
     def test_nothing_but_the_move_or_show_me_passes_a_turn(self):
         self.open(self.course, "lesson=00-intro-3-leader&path=1")
         self.press(Keys.END)
-        self.assertIn("Your turn: Start an election on S2", self.find("#caption").text)
+        self.assertIn("Your turn:\nClick S2, and choose “Start an election on S2”.", self.find("#caption").text)
         at_turn = self.script("return [player.step, player.frame, player.time]")
         for use in (lambda: self.find("#next").click(), lambda: self.press(Keys.ARROW_RIGHT, Keys.PAGE_DOWN, "."),
                     lambda: self.press(Keys.END), lambda: self.find("#scrub").send_keys(*[Keys.ARROW_RIGHT] * 3),
