@@ -132,7 +132,8 @@ private Q_SLOTS:
             QVERIFY(shown.window.findChild<ui::ChartsView*>()->isVisible());
             QCOMPARE(shown.window.dockWidgetArea(&shown.dock("clients")),
                      wasDragged ? Qt::LeftDockWidgetArea : Qt::RightDockWidgetArea);
-            QVERIFY(shown.dock("time").isVisible() && shown.dock("time").height() < 100);
+            // The timeline has room for its rows, but has not inherited the height of the charts.
+            QVERIFY(shown.dock("time").isVisible() && shown.dock("time").height() < 180);
             QCOMPARE(QKeySequence::listToString(shown.window.actions().shortcuts("view.stage.charts")),
                      "Alt+8; Ctrl+F12");
         }

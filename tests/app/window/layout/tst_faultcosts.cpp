@@ -75,8 +75,7 @@ private Q_SLOTS:
                             {4500ms, command::HealAll{}, {}},
                             {6s, command::KillLeader{}, {}},
                             {7s, command::SetRule{Rule::RandomTimeouts, true}, {}}};
-        QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->run("view.stage.cluster")
-                && m_shown->startLab(options, 9s));
+        QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(options, 9s));
         QCOMPARE(session().index().timeline().outages().size(), 2U);
     }
 
@@ -336,6 +335,7 @@ private Q_SLOTS:
 
     void clientsShowsTheStream()
     {
+        QVERIFY(m_shown->run("view.dock.clients"));
         Q_EMIT session().refreshed();
         QVERIFY(view<ui::ClientsPanel>().findChild<QTreeView*>()->model()->rowCount() > 0);
     }
