@@ -52,21 +52,6 @@ QMenu* ActionRegistry::createMenu(const QString& category, QWidget* parent)
     return menu;
 }
 
-void ActionRegistry::placeAfter(Item& item)
-{
-    const Item* above = find(item.spec.after);
-    Q_ASSERT_X(above && m_arrangements.value(above->spec.category).contains(above->spec.id),
-               "ActionRegistry::placeAfter", qPrintable(item.spec.after));
-    item.spec.category = above->spec.category;
-    QStringList& entries = m_arrangements[item.spec.category];
-    entries.insert(entries.indexOf(above->spec.id) + 1, item.spec.id);
-    for (const auto& menu : m_menus) {
-        if (menu && menu->objectName() == item.spec.category)
-            menu->insertAction(menu->actions().value(menu->actions().indexOf(above->action) + 1),
-                               item.action);
-    }
-}
-
 void ActionRegistry::retitleMenus()
 {
     std::erase_if(m_menus, [](const QPointer<QMenu>& menu) { return menu.isNull(); });

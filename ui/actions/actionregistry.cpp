@@ -96,8 +96,6 @@ QAction* ActionRegistry::add(ActionSpec spec)
     m_byId.insert(id, item.get());
     updateState(*item);
     updateTexts(*item);
-    if (!item->spec.after.isEmpty())
-        placeAfter(*item);
     m_items.push_back(std::move(item));
     return m_items.back()->action;
 }

@@ -130,7 +130,6 @@ private:
     bool updateState(Item& item);
     void updateIcons();
     QMenu* createMenu(const QString& category, QWidget* parent);
-    void placeAfter(Item& item);
     void retitleMenus();
     [[nodiscard]] bool keepsKey(const QWidget* focus, int key, Qt::KeyboardModifiers modifiers) const;
     void explainRefusedKey(int key, Qt::KeyboardModifiers modifiers);

@@ -45,7 +45,6 @@ struct ActionSpec {
     bool needsTarget = false; ///< forbidden while nothing is selected
     bool harmful = false;     ///< harms the cluster: wears the fault colour
     bool inPalette = true;
-    QString after = {};                   ///< the id of a menu's action, to ask for the place below it
     QString englishTitle = {};            ///< the palette also finds it in other languages
     std::function<QString()> menuTitle{}; // replaces the title in menus, but the palette does not search it
 };

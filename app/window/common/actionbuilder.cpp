@@ -98,12 +98,6 @@ ActionBuilder& ActionBuilder::harmful()
     return *this;
 }
 
-ActionBuilder& ActionBuilder::after(const char* id)
-{
-    m_spec.after = QString::fromLatin1(id);
-    return *this;
-}
-
 ActionBuilder& ActionBuilder::hiddenInPalette()
 {
     m_spec.inPalette = false;

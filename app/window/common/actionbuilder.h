@@ -33,8 +33,6 @@ public:
     ActionBuilder& unlessFor(std::function<std::optional<QString>(const QVariant& target)> forbidden);
     ActionBuilder& checkedIf(std::function<bool()> checked);
     ActionBuilder& harmful();
-    // For an add-on, which declares its actions when the menus stand: asks for the place below that action.
-    ActionBuilder& after(const char* id);
     ActionBuilder& hiddenInPalette();
 
     // The last step.

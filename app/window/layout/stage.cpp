@@ -139,7 +139,9 @@ void Stage::declareActions()
             .keys(keys)
             .checkedIf([this, view = each.view] { return m_shown == view; })
             .unless([this] {
-                return m_comparison->isOn() ? std::optional(tr("Close the comparison first.")) : std::nullopt;
+                return m_comparison->isOn() ? std::optional(QCoreApplication::translate(
+                                                  "app::actions", "Close the comparison first."))
+                                            : std::nullopt;
             })
             .does([this, view = each.view] {
                 choose(view);

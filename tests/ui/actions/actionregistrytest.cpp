@@ -102,14 +102,6 @@ private Q_SLOTS:
                  QStringLiteral("Faults › Network"));
         QVERIFY(!faults->actions().contains(world.registry.action(QStringLiteral("node.kill"))));
         QCOMPARE(world.registry.placeOf(QStringLiteral("node.kill")), QString());
-
-        ui::ActionSpec late;
-        late.id = QStringLiteral("late");
-        late.category = QStringLiteral("view");
-        late.after = QStringLiteral("cluster.killLeader");
-        const QAction* added = world.registry.add(late);
-        QCOMPARE(faults->actions().at(1), added);
-        QCOMPARE(world.registry.placeOf(late.id), QStringLiteral("Faults"));
     }
 
     void aChangeOfLanguageIsReadEverywhere()

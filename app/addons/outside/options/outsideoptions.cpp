@@ -136,12 +136,12 @@ void addOutsideUsage(Usage& window)
          {QStringLiteral("exec"), QStringLiteral("FILE"),
           QCoreApplication::translate(
               "app::start",
-              "Run three nodes that speak Maelstrom's protocol. The program's arguments follow --.")},
+              "Run nodes that speak Maelstrom's protocol, 3 by default. The program's arguments follow --.")},
          {QStringLiteral("etcd"),
           {},
           QCoreApplication::translate(
               "app::start",
-              "Run three real etcd members. Another etcd program and its options may follow --.")}}};
+              "Run real etcd members, 3 by default. Another etcd program and its options may follow --.")}}};
     const OptionGroup shared = outsideOptions();
     for (const std::vector<Option>* options : {&shared.common, &shared.more}) {
         for (const Option& option : *options)
