@@ -2490,10 +2490,6 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Wait until it is done, or cancel it.</source>
-        <translation>Warten Sie, bis er fertig ist, oder brechen Sie ihn ab.</translation>
-    </message>
-    <message>
         <source>Vector graphics (*.svg)</source>
         <translation>Vektorgrafiken (*.svg)</translation>
     </message>
@@ -2520,10 +2516,6 @@
     <message>
         <source>Exported with a warning</source>
         <translation>Mit Warnung exportiert</translation>
-    </message>
-    <message>
-        <source>Another export is running</source>
-        <translation>Ein anderer Export läuft</translation>
     </message>
     <message>
         <source>Animations (*.gif)</source>
@@ -2605,6 +2597,18 @@
         <source>The handout was not exported</source>
         <translation>Das Handout wurde nicht exportiert</translation>
     </message>
+    <message>
+        <source>Another export is running. Wait until it is done, or cancel it.</source>
+        <translation>Ein anderer Export läuft. Warten Sie, bis er fertig ist, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>Wait until the recording has been read.</source>
+        <translation>Warten Sie, bis die Aufzeichnung gelesen ist.</translation>
+    </message>
+    <message>
+        <source>There is no run yet. Start a cluster or open a recording.</source>
+        <translation>Noch kein Lauf. Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung.</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -2633,12 +2637,16 @@
         <translation>Aufzeichnungen der Mitglieder werden zusammengeführt…</translation>
     </message>
     <message>
-        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
-        <translation>Alle Dateien (*);;Gespeicherte Läufe (*.raftrun);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lektionen, Übungen und Abgaben (*.json)</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Lessons, exercises and submissions (*.json)</source>
+        <translation>Alle Dateien (*);;Gespeicherte Läufe (*.raftrun);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Lektionen, Übungen und Abgaben (*.json)</translation>
+    </message>
+    <message>
+        <source>%1 is neither a recording nor a lesson.</source>
+        <translation>%1 ist weder eine Aufzeichnung noch eine Lektion.</translation>
     </message>
 </context>
 <context>
@@ -2883,6 +2891,10 @@
     <message>
         <source>Back to the score</source>
         <translation>Zurück zum Ergebnis</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s run cannot become a lesson.</source>
+        <translation>Aus dem Lauf eines anderen Programms lässt sich keine Lektion machen.</translation>
     </message>
 </context>
 <context>
@@ -3437,6 +3449,10 @@
         <source>Reading…</source>
         <translation>Wird gelesen…</translation>
     </message>
+    <message>
+        <source>Logs (*.log *.txt *.out)</source>
+        <translation>Logs (*.log *.txt *.out)</translation>
+    </message>
 </context>
 <context>
     <name>app::MainWindow</name>
@@ -3761,10 +3777,6 @@
         <translation>Warum</translation>
     </message>
     <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
         <source>Outcomes</source>
         <translation>Ergebnisse</translation>
     </message>
@@ -3803,10 +3815,6 @@
     <message>
         <source>Votes</source>
         <translation>Stimmen</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -3872,10 +3880,6 @@
     <message>
         <source>Reading the logs in %1…</source>
         <translation>Logs in %1 werden gelesen…</translation>
-    </message>
-    <message>
-        <source>The cluster is already being saved.</source>
-        <translation>Der Cluster wird bereits gespeichert.</translation>
     </message>
     <message>
         <source>Save cluster to a new directory</source>
@@ -3971,13 +3975,6 @@
 The file may have been moved or changed since the import.</source>
         <translation>Zeile %1 von %2 ist nicht lesbar.
 Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translation>
-    </message>
-</context>
-<context>
-    <name>app::Stage</name>
-    <message>
-        <source>Close the comparison first.</source>
-        <translation>Schließen Sie zuerst den Vergleich.</translation>
     </message>
 </context>
 <context>
@@ -4662,14 +4659,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Absturz: %1</translation>
     </message>
     <message>
-        <source>Forward</source>
-        <translation>Vorwärts</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
         <source>As fast as possible</source>
         <translation>So schnell wie möglich</translation>
     </message>
@@ -4892,10 +4881,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>There is no leader right now.</source>
         <translation>Zurzeit gibt es keinen Leader.</translation>
-    </message>
-    <message>
-        <source>There is no run yet. Start a cluster or open a recording.</source>
-        <translation>Noch kein Lauf. Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung.</translation>
     </message>
     <message>
         <source>Export video…</source>
@@ -5987,14 +5972,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Die Platten eines fremden Programms lassen sich nicht speichern. Speichern Sie stattdessen den Lauf.</translation>
     </message>
     <message>
-        <source>Speed</source>
-        <translation>Tempo</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>&amp;Datei</translation>
     </message>
@@ -6353,10 +6330,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Bühne</translation>
     </message>
     <message>
-        <source>Shows the messages, charts and the clients&apos; history.</source>
-        <translation>Zeigt die Nachrichten, Diagramme und die Historie der Clients.</translation>
-    </message>
-    <message>
         <source>Copy picture</source>
         <translation>Bild kopieren</translation>
     </message>
@@ -6512,6 +6485,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Choose “%1”. Put %2 into group 1, and the others into group 2.</source>
         <comment>a menu entry, nodes</comment>
         <translation>Wählen Sie „%1“. Setzen Sie %2 in Gruppe 1 und die übrigen in Gruppe 2.</translation>
+    </message>
+    <message>
+        <source>The cluster is already being saved.</source>
+        <translation>Der Cluster wird bereits gespeichert.</translation>
+    </message>
+    <message>
+        <source>A partition needs at least two nodes.</source>
+        <translation>Eine Partition braucht mindestens zwei Knoten.</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Shows the charts in the middle of the window.</source>
+        <translation>Zeigt die Diagramme in der Mitte des Fensters.</translation>
+    </message>
+    <message>
+        <source>Shows the charts, beside the events and the clients&apos; history.</source>
+        <translation>Zeigt die Diagramme, daneben die Ereignisse und die Historie der Clients.</translation>
+    </message>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>Schließen Sie zuerst den Vergleich.</translation>
     </message>
 </context>
 <context>
@@ -7926,6 +7923,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Check the nodes of one side. With a mouse, you can also draw a line across the picture.</source>
         <translation>Wählen Sie die Knoten einer Seite. Mit der Maus können Sie auch eine Linie durch das Bild ziehen.</translation>
     </message>
+    <message>
+        <source>The file is not text in UTF-8. Save it as UTF-8, and open it again.</source>
+        <translation>Die Datei ist kein Text in UTF-8. Speichern Sie sie als UTF-8 und öffnen Sie sie erneut.</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -8231,10 +8232,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Neuer Cluster</translation>
     </message>
     <message>
-        <source>Number of nodes, 1 to 50. With --exec and --etcd, the default is 3.</source>
-        <translation>Anzahl der Knoten, 1 bis 50. Mit --exec und --etcd ist der Standard 3.</translation>
-    </message>
-    <message>
         <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
         <translation>Im Labor in virtueller Zeit ausführen. Derselbe Seed ergibt denselben Lauf.</translation>
     </message>
@@ -8261,14 +8258,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Watch the tests of an MIT 6.5840 lab. The command follows --.</source>
         <translation>Die Tests eines Labs aus MIT 6.5840 beobachten. Der Befehl folgt auf --.</translation>
-    </message>
-    <message>
-        <source>Run nodes that speak Maelstrom&apos;s protocol. The program&apos;s arguments follow --.</source>
-        <translation>Knoten mit Maelstrom-Protokoll ausführen. Die Programmargumente folgen auf --.</translation>
-    </message>
-    <message>
-        <source>Run real etcd members. Another etcd program and its options may follow --.</source>
-        <translation>Echte etcd-Mitglieder ausführen. Auf -- kann ein anderes etcd-Programm samt Optionen folgen.</translation>
     </message>
     <message>
         <source>Window</source>
@@ -8313,6 +8302,18 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <translation>FILE ist eine Aufzeichnung, ein Log, eine Lektion, eine Übung, eine Abgabe oder ein Ordner.
 Im Fenster spielt die Leertaste ab oder hält an, und das Menü Hilfe zeigt die übrigen Tastenkürzel.
 Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.</translation>
+    </message>
+    <message>
+        <source>Run nodes that speak Maelstrom&apos;s protocol, 3 by default. The program&apos;s arguments follow --.</source>
+        <translation>Knoten mit Maelstrom-Protokoll ausführen, standardmäßig 3. Die Programmargumente folgen auf --.</translation>
+    </message>
+    <message>
+        <source>Run real etcd members, 3 by default. Another etcd program and its options may follow --.</source>
+        <translation>Echte etcd-Mitglieder ausführen, standardmäßig 3. Auf -- kann ein anderes etcd-Programm samt Optionen folgen.</translation>
+    </message>
+    <message>
+        <source>Number of nodes, 1 to 50.</source>
+        <translation>Anzahl der Knoten, 1 bis 50.</translation>
     </message>
 </context>
 <context>
@@ -8784,12 +8785,6 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <translation>Ein fremdes Log in eine Aufzeichnung umwandeln.</translation>
     </message>
     <message>
-        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
-        <translation>Liest Logs aus Praktika, etcd, hashicorp/raft und ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
-Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/reference/logs.md beschreibt Zeilen und Muster.</translation>
-    </message>
-    <message>
         <source>Options</source>
         <translation>Optionen</translation>
     </message>
@@ -8824,6 +8819,12 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
     <message>
         <source>Print one JSON object.</source>
         <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, of common Raft libraries, and for ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
+        <translation>Liest Logs aus Praktika, von verbreiteten Raft-Bibliotheken und für ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
+Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/reference/logs.md beschreibt Zeilen und Muster.</translation>
     </message>
 </context>
 <context>
@@ -9424,6 +9425,10 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
     <message>
         <source>It is for “%1”, but most files of its download are for another exercise.</source>
         <translation>Sie gehört zu „%1“, aber die meisten Dateien ihres Downloads gehören zu einer anderen Übung.</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s name is not in UTF-8, so only the ID in the file says whose it is. Grade the platform&apos;s download as it came, without unpacking it.</source>
+        <translation>Der Name der einreichenden Person ist nicht in UTF-8, daher zählt nur die Kennung in der Datei. Bewerten Sie den Download der Plattform unverändert, ohne ihn zu entpacken.</translation>
     </message>
 </context>
 <context>
@@ -13355,6 +13360,38 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>“message” should name a sender and a receiver</source>
         <translation>„message“ muss einen Absender und einen Empfänger nennen</translation>
     </message>
+    <message>
+        <source>The log does not give the addresses of %1. They may be the same nodes as %2.</source>
+        <translation>Das Log nennt die Adressen von %1 nicht. Es können dieselben Knoten sein wie %2.</translation>
+    </message>
+    <message>
+        <source>Lines such as line %1 seem to quote another node, so they change no role. If they are about their writer, add a pattern.</source>
+        <translation>Zeilen wie Zeile %1 zitieren offenbar einen anderen Knoten und ändern deshalb keine Rolle. Falls sie den schreibenden Knoten meinen, fügen Sie ein Muster hinzu.</translation>
+    </message>
+    <message>
+        <source>Lines such as line %1 do not say which server wrote them, so they are left out. Give each server a file of its own.</source>
+        <translation>Zeilen wie Zeile %1 verraten nicht, welcher Server sie geschrieben hat, und bleiben deshalb unberücksichtigt. Geben Sie jedem Server eine eigene Datei.</translation>
+    </message>
+    <message>
+        <source>%1 grants %2 a pre-vote</source>
+        <translation>%1 gibt %2 ein Pre-Vote</translation>
+    </message>
+    <message>
+        <source>%1 denies %2 a pre-vote</source>
+        <translation>%1 verweigert %2 das Pre-Vote</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for a pre-vote</source>
+        <translation>%1 bittet %2 um ein Pre-Vote</translation>
+    </message>
+    <message>
+        <source>it is neither UTF-8 nor UTF-16 with a byte order mark; save text as UTF-8</source>
+        <translation>sie ist weder UTF-8 noch UTF-16 mit Byte Order Mark; speichern Sie Text als UTF-8</translation>
+    </message>
+    <message>
+        <source>this is not JSON: it contains a zero byte; save text as UTF-8</source>
+        <translation>das ist kein JSON: es enthält ein Nullbyte; speichern Sie Text als UTF-8</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -13864,6 +13901,11 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>With the true rule, %1 would not have applied an entry that differs from the leader&apos;s in move %2.</source>
         <translation>Mit der echten Regel hätte %1 in Zug %2 keinen Eintrag angewendet, der von dem des Leaders abweicht.</translation>
+    </message>
+    <message>
+        <source>%1 (after %2 prepared)</source>
+        <comment>numbers of moves</comment>
+        <translation>%1 (nach %2 vorbereiteten)</translation>
     </message>
 </context>
 <context>
@@ -15942,6 +15984,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>the table has no numbers</source>
         <translation>die Tabelle enthält keine Zahlen</translation>
+    </message>
+    <message>
+        <source>the table is not in UTF-8; save it as “CSV UTF-8”</source>
+        <translation>die Tabelle ist nicht in UTF-8; speichern Sie sie als „CSV UTF-8“</translation>
     </message>
 </context>
 <context>
@@ -18152,8 +18198,8 @@ hat Index %1 und Term %2</translation>
         <translation>Suche läuft …</translation>
     </message>
     <message>
-        <source>No line is changed. To change one, choose “Change a line…” in the menu Rule set.</source>
-        <translation>Keine Zeile ist geändert. Wählen Sie dazu „Eine Zeile ändern…“ im Menü Regelsatz.</translation>
+        <source>No line is changed. To change one, choose “Change a line…” in the menu Cluster.</source>
+        <translation>Keine Zeile ist geändert. Wählen Sie dazu „Eine Zeile ändern…“ im Menü Cluster.</translation>
     </message>
 </context>
 <context>
@@ -19177,10 +19223,6 @@ hat Index %1 und Term %2</translation>
         <translation>Cluster-Mitglieder</translation>
     </message>
     <message>
-        <source>Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions.</source>
-        <translation>← und → wählen einen Knoten. V macht ihn zum Voter, L zum Learner, O entfernt ihn. Die Menütaste zeigt seine Aktionen.</translation>
-    </message>
-    <message>
         <source>Add node</source>
         <translation>Knoten hinzufügen</translation>
     </message>
@@ -19203,6 +19245,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Cancel change</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Left and Right select a node. Shift with Up or Down moves it to another area. The Menu key shows its actions.</source>
+        <translation>← und → wählen einen Knoten. Umschalt mit ↑ oder ↓ schiebt ihn in einen anderen Bereich. Die Menütaste zeigt seine Aktionen.</translation>
     </message>
 </context>
 <context>
@@ -21601,6 +21647,14 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>is down, so the request from “%1” fails</source>
         <translation>ist ausgefallen, deshalb schlägt die Anfrage von „%1“ fehl</translation>
+    </message>
+    <message>
+        <source>denies %1 a pre-vote: %2</source>
+        <translation>verweigert %1 das Pre-Vote: %2</translation>
+    </message>
+    <message>
+        <source>denies %1 its vote: %2</source>
+        <translation>verweigert %1 die Stimme: %2</translation>
     </message>
 </context>
 <context>
@@ -27567,6 +27621,18 @@ ab %2</translation>
         <source>a later append at the same node took effect first</source>
         <translation>eine spätere Schreibanfrage an denselben Knoten wurde zuerst wirksam</translation>
     </message>
+    <message>
+        <source>the candidate&apos;s last entry is older than its own (term %1, not %2)</source>
+        <translation>der letzte Eintrag des Kandidaten ist älter als der eigene (Term %1 statt %2)</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log is shorter than its own (last index %1, not %2)</source>
+        <translation>das Log des Kandidaten ist kürzer als das eigene (letzter Index %1 statt %2)</translation>
+    </message>
+    <message>
+        <source>it still has a leader</source>
+        <translation>er hat noch einen Leader</translation>
+    </message>
 </context>
 <context>
     <name>ui::rules</name>
@@ -29037,6 +29103,26 @@ ab %2</translation>
     <message>
         <source>Two nodes have the name “%1”.</source>
         <translation>Zwei Knoten heißen „%1“.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>less than 1 s</source>
+        <translation>weniger als 1 s</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>The log has no times, so only the order of its lines is known.</source>
+        <translation>Das Log hat keine Zeitangaben, daher ist nur die Reihenfolge seiner Zeilen bekannt.</translation>
+    </message>
+    <message>
+        <source>The log gives whole seconds. Within a second, only the order is known.</source>
+        <translation>Das Log gibt ganze Sekunden an. Innerhalb einer Sekunde ist nur die Reihenfolge bekannt.</translation>
     </message>
 </context>
 <context>
@@ -33291,6 +33377,18 @@ ab %2</translation>
     <message>
         <source>Your own run had %1, far more than most repetitions.</source>
         <translation>Ihr eigener Lauf hatte %1, weit mehr als die meisten Wiederholungen.</translation>
+    </message>
+    <message>
+        <source>The log does not show its election, but %1 has named %2 as its leader.</source>
+        <translation>Das Log zeigt seine Wahl nicht, aber %1 hat %2 als Leader genannt.</translation>
+    </message>
+    <message>
+        <source>These are the latest election events, with the reasons that the log gives.</source>
+        <translation>Dies sind die letzten Wahlereignisse, mit den Gründen, die das Log nennt.</translation>
+    </message>
+    <message>
+        <source>This build of Raftarium cannot diagnose other programs.</source>
+        <translation>Dieser Build von Raftarium kann andere Programme nicht diagnostizieren.</translation>
     </message>
 </context>
 </TS>

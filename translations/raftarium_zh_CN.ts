@@ -2486,10 +2486,6 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>Wait until it is done, or cancel it.</source>
-        <translation>请等待其完成，或取消它。</translation>
-    </message>
-    <message>
         <source>Vector graphics (*.svg)</source>
         <translation>矢量图 (*.svg)</translation>
     </message>
@@ -2516,10 +2512,6 @@
     <message>
         <source>Exported with a warning</source>
         <translation>已导出，但有警告</translation>
-    </message>
-    <message>
-        <source>Another export is running</source>
-        <translation>另一项导出正在进行</translation>
     </message>
     <message>
         <source>Animations (*.gif)</source>
@@ -2601,6 +2593,18 @@
         <source>The handout was not exported</source>
         <translation>讲义未导出</translation>
     </message>
+    <message>
+        <source>Another export is running. Wait until it is done, or cancel it.</source>
+        <translation>另一项导出正在进行。请等待其完成，或取消它。</translation>
+    </message>
+    <message>
+        <source>Wait until the recording has been read.</source>
+        <translation>请等待运行记录读取完毕。</translation>
+    </message>
+    <message>
+        <source>There is no run yet. Start a cluster or open a recording.</source>
+        <translation>还没有运行。请启动集群或打开运行记录。</translation>
+    </message>
 </context>
 <context>
     <name>app::FileOpener</name>
@@ -2629,12 +2633,16 @@
         <translation>正在合并各成员的运行记录…</translation>
     </message>
     <message>
-        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
-        <translation>所有文件 (*);;已保存的运行 (*.raftrun);;运行记录 (*.raftlog *.raftlog.gz);;日志 (*.log *.txt *.out);;课程、练习和作业 (*.json)</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Lessons, exercises and submissions (*.json)</source>
+        <translation>所有文件 (*);;已保存的运行 (*.raftrun);;运行记录 (*.raftlog *.raftlog.gz);;课程、练习和作业 (*.json)</translation>
+    </message>
+    <message>
+        <source>%1 is neither a recording nor a lesson.</source>
+        <translation>%1 既不是运行记录，也不是课程。</translation>
     </message>
 </context>
 <context>
@@ -2878,6 +2886,10 @@
     <message>
         <source>Back to the score</source>
         <translation>返回成绩</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s run cannot become a lesson.</source>
+        <translation>其他程序的运行无法做成课程。</translation>
     </message>
 </context>
 <context>
@@ -3432,6 +3444,10 @@
         <source>Reading…</source>
         <translation>正在读取…</translation>
     </message>
+    <message>
+        <source>Logs (*.log *.txt *.out)</source>
+        <translation>日志 (*.log *.txt *.out)</translation>
+    </message>
 </context>
 <context>
     <name>app::MainWindow</name>
@@ -3754,10 +3770,6 @@
         <translation>为什么</translation>
     </message>
     <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
         <source>Outcomes</source>
         <translation>结果</translation>
     </message>
@@ -3796,10 +3808,6 @@
     <message>
         <source>Votes</source>
         <translation>投票</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>消息</translation>
     </message>
 </context>
 <context>
@@ -3865,10 +3873,6 @@
     <message>
         <source>Reading the logs in %1…</source>
         <translation>正在读取 %1 中的日志…</translation>
-    </message>
-    <message>
-        <source>The cluster is already being saved.</source>
-        <translation>集群已在保存中。</translation>
     </message>
     <message>
         <source>Save cluster to a new directory</source>
@@ -3964,13 +3968,6 @@
 The file may have been moved or changed since the import.</source>
         <translation>无法读取 %2 的第 %1 行。
 文件可能在导入后被移动或更改。</translation>
-    </message>
-</context>
-<context>
-    <name>app::Stage</name>
-    <message>
-        <source>Close the comparison first.</source>
-        <translation>请先关闭比较。</translation>
     </message>
 </context>
 <context>
@@ -4654,14 +4651,6 @@ The file may have been moved or changed since the import.</source>
         <translation>崩溃：%1</translation>
     </message>
     <message>
-        <source>Forward</source>
-        <translation>前进</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>后退</translation>
-    </message>
-    <message>
         <source>As fast as possible</source>
         <translation>尽可能快</translation>
     </message>
@@ -4884,10 +4873,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>There is no leader right now.</source>
         <translation>当前没有领导者。</translation>
-    </message>
-    <message>
-        <source>There is no run yet. Start a cluster or open a recording.</source>
-        <translation>还没有运行。请启动集群或打开运行记录。</translation>
     </message>
     <message>
         <source>Export video…</source>
@@ -5979,14 +5964,6 @@ The file may have been moved or changed since the import.</source>
         <translation>无法保存其他程序的磁盘。请改为保存运行。</translation>
     </message>
     <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
     </message>
@@ -6345,10 +6322,6 @@ The file may have been moved or changed since the import.</source>
         <translation>主视图</translation>
     </message>
     <message>
-        <source>Shows the messages, charts and the clients&apos; history.</source>
-        <translation>显示消息、图表和客户端历史。</translation>
-    </message>
-    <message>
         <source>Copy picture</source>
         <translation>复制图片</translation>
     </message>
@@ -6503,6 +6476,30 @@ The file may have been moved or changed since the import.</source>
         <source>Choose “%1”. Put %2 into group 1, and the others into group 2.</source>
         <comment>a menu entry, nodes</comment>
         <translation>选择“%1”。把 %2 放进第 1 组，其余的放进第 2 组。</translation>
+    </message>
+    <message>
+        <source>The cluster is already being saved.</source>
+        <translation>集群已在保存中。</translation>
+    </message>
+    <message>
+        <source>A partition needs at least two nodes.</source>
+        <translation>分区至少需要两个节点。</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Shows the charts in the middle of the window.</source>
+        <translation>在窗口中央显示图表。</translation>
+    </message>
+    <message>
+        <source>Shows the charts, beside the events and the clients&apos; history.</source>
+        <translation>显示图表，旁边是事件和客户端历史。</translation>
+    </message>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>请先关闭比较。</translation>
     </message>
 </context>
 <context>
@@ -7917,6 +7914,10 @@ The file may have been moved or changed since the import.</source>
         <source>Check the nodes of one side. With a mouse, you can also draw a line across the picture.</source>
         <translation>勾选其中一侧的节点。用鼠标也可以在图上画一条线。</translation>
     </message>
+    <message>
+        <source>The file is not text in UTF-8. Save it as UTF-8, and open it again.</source>
+        <translation>该文件不是 UTF-8 文本。请将其保存为 UTF-8 后重新打开。</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -8222,10 +8223,6 @@ The file may have been moved or changed since the import.</source>
         <translation>新建集群</translation>
     </message>
     <message>
-        <source>Number of nodes, 1 to 50. With --exec and --etcd, the default is 3.</source>
-        <translation>节点数，1 到 50。使用 --exec 和 --etcd 时默认为 3。</translation>
-    </message>
-    <message>
         <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
         <translation>在实验室中以虚拟时间运行。种子相同，运行就相同。</translation>
     </message>
@@ -8252,14 +8249,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Watch the tests of an MIT 6.5840 lab. The command follows --.</source>
         <translation>观察 MIT 6.5840 实验的测试。命令写在 -- 之后。</translation>
-    </message>
-    <message>
-        <source>Run nodes that speak Maelstrom&apos;s protocol. The program&apos;s arguments follow --.</source>
-        <translation>运行使用 Maelstrom 协议的节点。程序参数写在 -- 之后。</translation>
-    </message>
-    <message>
-        <source>Run real etcd members. Another etcd program and its options may follow --.</source>
-        <translation>运行真实的 etcd 成员。可在 -- 之后指定其他 etcd 程序及其选项。</translation>
     </message>
     <message>
         <source>Window</source>
@@ -8304,6 +8293,18 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <translation>FILE 可以是运行记录、日志、课程、练习、作业或文件夹。
 在窗口中，空格键播放或暂停，其他快捷键见“帮助”菜单。
 关闭窗口时退出码为 0，没有显示环境时为 1，参数无效时为 2。</translation>
+    </message>
+    <message>
+        <source>Run nodes that speak Maelstrom&apos;s protocol, 3 by default. The program&apos;s arguments follow --.</source>
+        <translation>运行使用 Maelstrom 协议的节点，默认 3 个。程序参数写在 -- 之后。</translation>
+    </message>
+    <message>
+        <source>Run real etcd members, 3 by default. Another etcd program and its options may follow --.</source>
+        <translation>运行真实的 etcd 成员，默认 3 个。可在 -- 之后指定其他 etcd 程序及其选项。</translation>
+    </message>
+    <message>
+        <source>Number of nodes, 1 to 50.</source>
+        <translation>节点数，1 到 50。</translation>
     </message>
 </context>
 <context>
@@ -8775,12 +8776,6 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <translation>将其他程序的日志转换为运行记录。</translation>
     </message>
     <message>
-        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
-        <translation>可读取课程实验、etcd、hashicorp/raft 和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
-文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/reference/logs.md。</translation>
-    </message>
-    <message>
         <source>Options</source>
         <translation>选项</translation>
     </message>
@@ -8815,6 +8810,12 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
     <message>
         <source>Print one JSON object.</source>
         <translation>输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, of common Raft libraries, and for ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/reference/logs.md describes lines and patterns.</source>
+        <translation>可读取课程实验、常见 Raft 库和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
+文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/reference/logs.md。</translation>
     </message>
 </context>
 <context>
@@ -9415,6 +9416,10 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
     <message>
         <source>It is for “%1”, but most files of its download are for another exercise.</source>
         <translation>它属于“%1”，但所在下载包中的大多数文件属于另一个练习。</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s name is not in UTF-8, so only the ID in the file says whose it is. Grade the platform&apos;s download as it came, without unpacking it.</source>
+        <translation>提交者的姓名不是 UTF-8 编码，因此只能凭文件中的学号判断归属。请直接评阅从平台下载的文件，不要解压。</translation>
     </message>
 </context>
 <context>
@@ -13328,6 +13333,38 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>“message” should name a sender and a receiver</source>
         <translation>“message”应指定一个发送者和一个接收者</translation>
     </message>
+    <message>
+        <source>The log does not give the addresses of %1. They may be the same nodes as %2.</source>
+        <translation>日志没有给出 %1 的地址。它们可能与 %2 是同一批节点。</translation>
+    </message>
+    <message>
+        <source>Lines such as line %1 seem to quote another node, so they change no role. If they are about their writer, add a pattern.</source>
+        <translation>第 %1 行等行似乎在引用另一个节点的话，因此不改变任何角色。如果它们说的是写日志的节点本身，请添加一个模式。</translation>
+    </message>
+    <message>
+        <source>Lines such as line %1 do not say which server wrote them, so they are left out. Give each server a file of its own.</source>
+        <translation>第 %1 行等行没有说明是哪台服务器写的，因此被略过。请为每台服务器使用单独的文件。</translation>
+    </message>
+    <message>
+        <source>%1 grants %2 a pre-vote</source>
+        <translation>%1 同意 %2 的预投票请求</translation>
+    </message>
+    <message>
+        <source>%1 denies %2 a pre-vote</source>
+        <translation>%1 拒绝 %2 的预投票请求</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for a pre-vote</source>
+        <translation>%1 向 %2 请求预投票</translation>
+    </message>
+    <message>
+        <source>it is neither UTF-8 nor UTF-16 with a byte order mark; save text as UTF-8</source>
+        <translation>它既不是 UTF-8，也不是带字节顺序标记的 UTF-16；请将文本保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>this is not JSON: it contains a zero byte; save text as UTF-8</source>
+        <translation>这不是 JSON：含有零字节；请将文本保存为 UTF-8</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -13832,6 +13869,11 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>With the true rule, %1 would not have applied an entry that differs from the leader&apos;s in move %2.</source>
         <translation>按真正的规则，%1 不会在第 %2 步应用与领导者不一致的条目。</translation>
+    </message>
+    <message>
+        <source>%1 (after %2 prepared)</source>
+        <comment>numbers of moves</comment>
+        <translation>%1（此前已预设 %2 步）</translation>
     </message>
 </context>
 <context>
@@ -15907,6 +15949,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>the table has no numbers</source>
         <translation>表格中没有数字</translation>
+    </message>
+    <message>
+        <source>the table is not in UTF-8; save it as “CSV UTF-8”</source>
+        <translation>表格不是 UTF-8 编码；请将其另存为“CSV UTF-8”</translation>
     </message>
 </context>
 <context>
@@ -18114,8 +18160,8 @@ index %1 and term %2</source>
         <translation>正在搜索…</translation>
     </message>
     <message>
-        <source>No line is changed. To change one, choose “Change a line…” in the menu Rule set.</source>
-        <translation>没有改动任何一行。要改动，请在“规则集”菜单中选择“改动一行…”。</translation>
+        <source>No line is changed. To change one, choose “Change a line…” in the menu Cluster.</source>
+        <translation>没有改动任何一行。要改动，请在“集群”菜单中选择“改动一行…”。</translation>
     </message>
 </context>
 <context>
@@ -19135,10 +19181,6 @@ index %1 and term %2</source>
         <translation>集群成员</translation>
     </message>
     <message>
-        <source>Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions.</source>
-        <translation>左右方向键选择节点。V 设为投票成员，L 设为学习者，O 移除。菜单键显示其操作。</translation>
-    </message>
-    <message>
         <source>Add node</source>
         <translation>添加节点</translation>
     </message>
@@ -19161,6 +19203,10 @@ index %1 and term %2</source>
     <message>
         <source>Cancel change</source>
         <translation>取消变更</translation>
+    </message>
+    <message>
+        <source>Left and Right select a node. Shift with Up or Down moves it to another area. The Menu key shows its actions.</source>
+        <translation>左右方向键选择节点。Shift 加上下方向键将其移到另一区域。菜单键显示其操作。</translation>
     </message>
 </context>
 <context>
@@ -21550,6 +21596,14 @@ index %1 and term %2</source>
     <message>
         <source>is down, so the request from “%1” fails</source>
         <translation>已宕机，因此来自“%1”的请求失败</translation>
+    </message>
+    <message>
+        <source>denies %1 a pre-vote: %2</source>
+        <translation>拒绝 %1 的预投票请求：%2</translation>
+    </message>
+    <message>
+        <source>denies %1 its vote: %2</source>
+        <translation>拒绝投票给 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -27493,6 +27547,18 @@ since %2</source>
         <source>a later append at the same node took effect first</source>
         <translation>同一节点上较晚的追加请求已先生效</translation>
     </message>
+    <message>
+        <source>the candidate&apos;s last entry is older than its own (term %1, not %2)</source>
+        <translation>候选者的最后一个条目比自己的旧（任期 %1，而非 %2）</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log is shorter than its own (last index %1, not %2)</source>
+        <translation>候选者的日志比自己的短（最后索引 %1，而非 %2）</translation>
+    </message>
+    <message>
+        <source>it still has a leader</source>
+        <translation>它仍有领导者</translation>
+    </message>
 </context>
 <context>
     <name>ui::rules</name>
@@ -28955,6 +29021,26 @@ since %2</source>
     <message>
         <source>Two nodes have the name “%1”.</source>
         <translation>有两个节点都叫“%1”。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>less than 1 s</source>
+        <translation>不到 1 s</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>The log has no times, so only the order of its lines is known.</source>
+        <translation>日志没有时间，因此只知道各行的顺序。</translation>
+    </message>
+    <message>
+        <source>The log gives whole seconds. Within a second, only the order is known.</source>
+        <translation>日志只精确到秒。一秒之内只知道先后顺序。</translation>
     </message>
 </context>
 <context>
@@ -33179,6 +33265,18 @@ since %2</source>
     <message>
         <source>Your own run had %1, far more than most repetitions.</source>
         <translation>你自己的运行为 %1，远高于大多数重复运行。</translation>
+    </message>
+    <message>
+        <source>The log does not show its election, but %1 has named %2 as its leader.</source>
+        <translation>日志没有显示领导者的选举，但 %1 称 %2 是它的领导者。</translation>
+    </message>
+    <message>
+        <source>These are the latest election events, with the reasons that the log gives.</source>
+        <translation>以下是最近的选举事件，以及日志给出的原因。</translation>
+    </message>
+    <message>
+        <source>This build of Raftarium cannot diagnose other programs.</source>
+        <translation>此版本的 Raftarium 无法诊断其他程序。</translation>
     </message>
 </context>
 </TS>
