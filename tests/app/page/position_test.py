@@ -41,6 +41,12 @@ class Positions(CourseTest):
         self.open(self.course, self.browser.current_url.partition("#")[2], ready="#logs-answers section")
         self.assertEqual(self.find("#logs-answers").text, answers)
 
+    def test_fences_and_full_width_characters_are_read(self):
+        self.open_logs("```text\nＳ１：１，１，２\nＳ２：１，１\nＳ３：１\n```")
+        self.choose("Skip to its end", "#dialog")
+        self.wait_for("#caption", "These are the logs")
+        self.assertEqual(self.browser.execute_script(LOGS), "1 1 2 / 1 1 / 1")
+
     def test_on_a_phone_the_run_leads_to_the_logs_and_why_shows_a_future(self):
         self.resize(390, 664)
         self.open_logs(FIGURE_8)
