@@ -78,36 +78,6 @@ _raftarium_cli()
         --csv) paths=default ;;
         *) words=(elections latency throughput flapping) paths=default ;;
         esac ;;
-    'exam '*)
-        options+=' --only --part --list --items --jobs --seed --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'
-        case $previous in
-        --only|--items|--jobs|--seed|--off|--rule-off|--first-node|--field) ;;
-        --junit|--gradescope) paths=default ;;
-        --recordings) paths=dirnames ;;
-        --part) words=(A B C D) ;;
-        *) paths=default ;;
-        esac ;;
-    'tap '*)
-        options+=' --virtual --play --until-failure --nodes --for --runs --jobs --max-runs --snapshot-entries --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
-        case $previous in
-        --nodes|--for|--runs|--jobs|--max-runs|--snapshot-entries|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
-        --trace) paths=default ;;
-        *) paths=default ;;
-        esac ;;
-    'exec '*)
-        options+=' --disks --nodes --for --requests --first-node --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
-        case $previous in
-        --nodes|--for|--requests|--first-node|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
-        --trace) paths=default ;;
-        *) paths=default ;;
-        esac ;;
-    'etcd '*)
-        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
-        case $previous in
-        --nodes|--for|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
-        --trace) paths=default ;;
-        *) paths=default ;;
-        esac ;;
     'scenario list '*)
         options+=' --exercises'
         case $previous in
@@ -139,13 +109,6 @@ _raftarium_cli()
         case $previous in
         --student) ;;
         --out|--output|-o) paths=default ;;
-        *) paths=default ;;
-        esac ;;
-    'grade '*)
-        options+=' --exercise --points --roster --regrade --csv --excel --moodle --canvas --only --gradescope --json --force'
-        case $previous in
-        --exercise|--points|--roster|--only) ;;
-        --csv|--excel|--moodle|--canvas|--gradescope) paths=default ;;
         *) paths=default ;;
         esac ;;
     'trace check '*)
@@ -188,14 +151,51 @@ _raftarium_cli()
         case $previous in
         --run|--pattern) ;;
         --out|--output|-o|--patterns) paths=default ;;
-        --format) words=(dslogs shiviz text etcd hashicorp) ;;
+        --format) words=(dslogs shiviz text etcd hashicorp raft-rs dragonboat nats) ;;
+        *) paths=default ;;
+        esac ;;
+    'exam '*)
+        options+=' --only --part --list --items --jobs --seed --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'
+        case $previous in
+        --only|--items|--jobs|--seed|--off|--rule-off|--first-node|--field) ;;
+        --junit|--gradescope) paths=default ;;
+        --recordings) paths=dirnames ;;
+        --part) words=(A B C D) ;;
+        *) paths=default ;;
+        esac ;;
+    'tap '*)
+        options+=' --virtual --play --until-failure --nodes --for --runs --jobs --max-runs --snapshot-entries --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
+        case $previous in
+        --nodes|--for|--runs|--jobs|--max-runs|--snapshot-entries|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --trace) paths=default ;;
+        *) paths=default ;;
+        esac ;;
+    'exec '*)
+        options+=' --disks --nodes --for --requests --first-node --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
+        case $previous in
+        --nodes|--for|--requests|--first-node|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --trace) paths=default ;;
+        *) paths=default ;;
+        esac ;;
+    'etcd '*)
+        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
+        case $previous in
+        --nodes|--for|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --trace) paths=default ;;
+        *) paths=default ;;
+        esac ;;
+    'grade '*)
+        options+=' --exercise --points --roster --regrade --csv --excel --moodle --canvas --only --gradescope --json --force'
+        case $previous in
+        --exercise|--points|--roster|--only) ;;
+        --csv|--excel|--moodle|--canvas|--gradescope) paths=default ;;
         *) paths=default ;;
         esac ;;
     'help '*)
         options+=' --generate'
         case $previous in
         --generate) paths=dirnames ;;
-        *) words=(faults clients tuning rules values exit-status live lab why position break soak search experiment exam tap exec etcd scenario grade trace help) ;;
+        *) words=(faults clients tuning rules values exit-status live lab why position break soak search experiment scenario trace exam tap exec etcd grade help) ;;
         esac ;;
     ' ') options+=' --help --version break etcd exam exec experiment grade help lab live position scenario search soak tap trace why' words=(--help --version break etcd exam exec experiment grade help lab live position scenario search soak tap trace why) ;;
     'scenario ') options+=' check export handout list run' words=(check export handout list run) ;;
