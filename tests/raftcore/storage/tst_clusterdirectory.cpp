@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "diskfixture.h"
 #include "raftcore/storage/clusterdirectory.h"
+#include "tests/support/files.h"
 
 #include <QDir>
 #include <QLockFile>
