@@ -23,7 +23,7 @@ struct MenuLayout {
     const char* entries; // as for ActionRegistry::arrange(), with "|" for a separator
 };
 
-constexpr std::array<MenuLayout, 13> menuLayouts{{
+constexpr std::array<MenuLayout, 14> menuLayouts{{
     {"", "file edit view run cluster help"},
 
     {"file",
@@ -42,8 +42,10 @@ constexpr std::array<MenuLayout, 13> menuLayouts{{
      "time.bookmark | view.preferences"},
 
     {"view",
-     "view.why view.askMe view.markFates | view/docks view.resetLayout | view.zoomIn view.zoomOut "
+     "view.why view.askMe view.markFates | view/workspace view/docks view.resetLayout | view.zoomIn "
+     "view.zoomOut "
      "view.fit | view.presenter view.fullScreen"},
+    {"view/workspace", "view.workspace.learn view.workspace.faults view.workspace.analyze"},
     {"view/docks",
      "view.dock.logs view.dock.votes view.dock.time view.dock.legend view.dock.page | view.dock.faults "
      "view.dock.members view.dock.rules view.dock.tuning view.dock.packets | view.dock.events view.dock.why "
@@ -58,7 +60,8 @@ constexpr std::array<MenuLayout, 13> menuLayouts{{
      "faults.healAll node | members.addNode cluster.dataCenters | cluster.electionsByHand "
      "cluster.changeLine cluster.findHarm"},
     {"cluster/read", "read.log read.readIndex read.lease read.local"},
-    {"node", "node.kill node.start node.timeOut node.isolate | node.seeAs node.inspect"},
+    {"node",
+     "node.kill node.start node.pause node.timeOut node.isolate node.slowDisk | node.seeAs node.inspect"},
 
     {"help", "lessons.continue | help.manual help.shortcuts help.tour | help.about"},
 }};
