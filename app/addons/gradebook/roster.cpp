@@ -315,12 +315,6 @@ void Student::addBareId(const QString& value)
     aliases << value;
 }
 
-bool hasRosterHeader(const QString& path)
-{
-    const Result<std::string> text = files::readText(path.toStdString(), maxRosterBytes);
-    return !text || CsvReader::afterHeader(*text, rateHeader); // A file that we cannot read may have one.
-}
-
 Result<Roster> loadRoster(const QStringList& paths)
 {
     RosterReader reader;

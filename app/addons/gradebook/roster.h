@@ -41,6 +41,5 @@ struct Roster {
 
 // Class lists, as Moodle, Canvas, Gradescope or a spreadsheet saves them. A student may be in several.
 Result<Roster> loadRoster(const QStringList& paths);
-bool hasRosterHeader(const QString& path);
 
 } // namespace raft::gradebook

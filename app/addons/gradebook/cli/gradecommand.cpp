@@ -7,6 +7,7 @@
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
+#include "raftcore/files/csv.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
@@ -52,10 +53,11 @@ bool isEarlierOutput(const QString& path)
         QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(1 << 16) : QByteArray();
     // Canvas's own export begins like our upload, but indents its second row.
     constexpr std::array marks{"file,student,result", "student,name,status",
-                               "ID number,Username,Email address", "xl/worksheets/sheet2.xml",
+                               "ID number,Username,Email address,", "xl/worksheets/sheet2.xml",
                                "{\n    \"tests\": ["};
     return std::ranges::any_of(marks,
                                [first = start.left(64)](const char* mark) { return first.contains(mark); })
+        || start == "ID number,Username,Email address\r\n" // an upload without grades
         || (start.startsWith("Student,ID,SIS User ID") && start.contains("\r\nPoints Possible,"));
 }
 
@@ -64,13 +66,59 @@ bool isGradeTable(const QString& path, const char* suffix)
     return path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive) || isEarlierOutput(path);
 }
 
-// A workbook or a class list that the lecturer made, downloaded, or saved again with changes.
-bool isLecturersTable(const QString& path)
+// One row for each CSV table that we can write for these exercises, with all the columns that it can have.
+std::string possibleHeaders(const Gradebook& book)
+{
+    const Gradebook blank{book.exercises};
+    Table headers{studentsToShow(blank).first() << u"warning"_s};
+    for (const Platform platform : {Platform::Moodle, Platform::Canvas}) {
+        QVariantList& header = headers.emplace_back();
+        for (const UploadColumn& column : uploadColumns(platform))
+            header << QString(column.name);
+        for (int number = 1; const GradedExercise& exercise : book.exercises)
+            header << exercise.title() << u"%1 #%2"_s.arg(exercise.title(), QString::number(number++));
+        for (const CanvasAssignment& assignment : book.assignments)
+            header << assignment.column;
+    }
+    return raft::files::cleanText(*gradesAsCsv(blank) + csvOf(headers));
+}
+
+bool hasOnlyOurColumns(std::string_view csv, const Gradebook& book)
+{
+    raft::files::CsvReader table(csv, ',');
+    raft::files::CsvRow header, row;
+    const auto next = [](raft::files::CsvReader& reader, raft::files::CsvRow& into) {
+        const raft::Result<bool> read = reader.read(into);
+        return read && *read;
+    };
+    next(table, header);
+    while (next(table, row)) {
+        if (row.cells.size() > header.cells.size()) // a column without a heading
+            return false;
+    }
+    const std::string headers = possibleHeaders(book);
+    for (raft::files::CsvReader ours(headers, ','); next(ours, row);) {
+        if (std::ranges::all_of(header.cells, [&row](const std::string& name) {
+                return std::ranges::count(row.cells, name) > 0;
+            }))
+            return true;
+    }
+    return false;
+}
+
+// Any table but an earlier output to which the lecturer has added no column. Gradescope's results are no table.
+bool isLecturersTable(const QString& path, const Gradebook& book)
 {
     const QFileInfo file(path);
-    return file.isFile() && file.size() > 0 && !isEarlierOutput(path)
-        && (path.endsWith(u".xlsx", Qt::CaseInsensitive)
-            || (path.endsWith(u".csv", Qt::CaseInsensitive) && hasRosterHeader(path)));
+    if (!file.isFile() || file.size() == 0 || path.endsWith(u"results.json", Qt::CaseInsensitive)
+        || raft::platform::Location::ofOutput(path.toStdString()).descriptor >= 0)
+        return false;
+    if (!isEarlierOutput(path))
+        return true;
+    constexpr std::size_t maxBytes = 64 * raft::files::limit::MiB;
+    const auto text = raft::files::readText(path.toStdString(), maxBytes);
+    // A spreadsheet that saves our workbook again removes its mark.
+    return !text || !(text->starts_with("PK") || text->starts_with('{') || hasOnlyOurColumns(*text, book));
 }
 
 void gradeFiles(Gradebook& book, raft::course::Grading how)
@@ -181,7 +229,7 @@ int checkFiles(const app::CommandLine& line, const Gradebook& book)
     if (const int code = files.check(line.isSet(u"json"_s)); code != 0 || isForced(line))
         return code;
     for (const GradeOutput& output : gradeOutputs) {
-        if (const QString path = line.value(QLatin1String(output.option)); isLecturersTable(path))
+        if (const QString path = line.value(QLatin1String(output.option)); isLecturersTable(path, book))
             return cannotGrade(
                 raft::files::cannotWrite(
                     path.toStdString(),

@@ -491,7 +491,7 @@ class Uploads(Case):
                      "has 5 points in Canvas", "lowers the roster's grade in “Choose the leader (51)” for 007"):
             self.assertIn(note, self.said)
         # A file for another exercise is no reason to upload 0 points.
-        self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv")
+        self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv", "--force")
         self.assertEqual(self.table()[1:], [["007", "s7", "", "1"]])
 
     def test_an_excuse_stays_and_another_word_is_reported(self) -> None:
@@ -542,18 +542,34 @@ class Uploads(Case):
                               ("Homework 1 (1),Homework 1 - Leaders (2)", "Homework 1 - Leaders (2)"),
                               ("Homework 1 (1),Homework 1 (2)", None), ("Homework 1: Logs (1)", None)):
             self.write("r.csv", f"{CANVAS},{columns}\nZoë,41,007,zoe,A\n")
-            self.run_grade("hw.json", "a.json", "--roster", "r.csv", "--canvas", "up.csv")
+            self.run_grade("hw.json", "a.json", "--roster", "r.csv", "--canvas", "up.csv", "--force")
             self.assertEqual(self.table()[0][5:], [used or "Homework 1: Leaders"])
 
     def test_only_force_replaces_the_lecturers_tables(self) -> None:
         self.write("a.json", work("007"))
         for option, name, contents in (("--excel", "own.xlsx", zipped({"[Content_Types].xml": ""})),
                                        ("--canvas", "own.csv", f"{CANVAS}\r\n    Points Possible,,,,\r\n".encode()),
-                                       ("--csv", "class.csv", b"Name;Student ID\nBo;008\n")):
+                                       ("--csv", "class.csv", b"Name;Student ID\nBo;008\n"),
+                                       ("--csv", "gbk.csv", "姓名,学号\n陈伟,008\n".encode("gbk")),
+                                       ("--csv", "wide.csv", "姓名,学号\n陈伟,008\n".encode("utf-16-le")),
+                                       ("--moodle", "ids.csv", b"ID number,Username,Email address\r\n8,bo,\r\n"),
+                                       ("--csv", "budget.csv", b"Chalk,3\n")):
             self.run_grade("e01", "a.json", option, self.write(name, contents), code=2)
             self.assertEqual((self.folder / name).read_bytes(), contents)
             self.run_grade("e01", "a.json", option, name, "--force")
             self.run_grade("e01", "a.json", option, name)
+
+    def test_an_added_column_protects_an_earlier_output(self) -> None:
+        self.write("a.json", work("007"))
+        roster = ("--roster", self.write("r.csv", "Name,Student ID\nZoë,007\n"))
+        for options in (("--csv",), (*roster, "--csv"), (*roster, "--moodle"), (*roster, "--canvas")):
+            for heading in ("Bonus", ""):
+                self.run_grade("e01", "a.json", *options, "up.csv", "--force")
+                self.run_grade("e01", "a.json", *options, "up.csv")
+                header, *rows = self.table()
+                edited = [[*header, heading], *([*row, "2"] for row in rows)]
+                self.run_grade("e01", "a.json", *options, self.write("up.csv", as_csv(edited)), code=2)
+                self.assertEqual(self.table(), edited)
 
     def test_regrading_finds_the_exercise_after_its_title_changed(self) -> None:
         def publish(*versions: tuple[str, str, str]) -> None:
