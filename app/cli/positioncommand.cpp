@@ -10,6 +10,7 @@
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/files/input.h"
 #include "raftcore/scenario/positionlesson.h"
+#include "raftcore/text/utf8.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -228,6 +229,8 @@ raft::Result<position::Reading> readLogs(const app::CommandLine& line)
     constexpr std::size_t maxBytes =
         64 * raft::files::limit::KiB; // readPosition() has a lower limit of its own.
     const auto text = words == "-" ? raft::files::readText(words, maxBytes) : words;
+    if (text && !raft::isUtf8(*text))
+        return raft::Error{Tr::tr("the text is not UTF-8; save it as UTF-8").toStdString()};
     auto reading = text ? position::readPosition(*text) : text.error();
     if (!reading && QFileInfo(QString::fromStdString(words)).isFile())
         return raft::Error{Tr::tr("to read the logs from a file, write: position - < FILE").toStdString()};
@@ -295,7 +298,7 @@ int runPosition(const QStringList& arguments)
     const std::string path = line.value(QStringLiteral("scenario")).toStdString();
     CommandFiles files(isForced(line));
     if (!path.empty())
-        files.addOutput(path, FileKind::Scenario);
+        files.addOutput(path);
     if (const int code = files.check(isJson); code != 0)
         return code;
     const bool backtracksFast = line.isSet(QStringLiteral("fast-backtracking"));

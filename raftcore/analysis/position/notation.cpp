@@ -107,6 +107,34 @@ bool hasTwoCommandsInLine(Tokens tokens)
     return std::ranges::adjacent_find(tokens, std::logical_and(), hasCommand) != tokens.end();
 }
 
+// "10:42", "9:05:30" or "10:42 PM"
+bool isTimeOfDay(std::string_view line)
+{
+    std::string shape = toAsciiLower(line);
+    if (shape.ends_with("am") || shape.ends_with("pm"))
+        shape.resize(shape.find_last_not_of(" amp") + 1);
+    std::ranges::replace_if(shape, [](char c) { return c >= '0' && c <= '9'; }, '0');
+    return (shape == "0:00" || shape == "00:00" || shape == "0:00:00" || shape == "00:00:00")
+        && line[line.find(':') + 1] < '6';
+}
+
+// A chat copies such a line with each message, but it could also be a node's name and its log.
+Result<Ok> refuseTimesOfDay(std::string_view text)
+{
+    while (!text.empty()) {
+        text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+        std::string_view line = text.substr(0, text.find_first_of("\r\n"));
+        text.remove_prefix(line.size());
+        line = line.substr(0, line.find_last_not_of(" \t") + 1);
+        if (isTimeOfDay(line))
+            return Error{
+                PositionTr::tr(
+                    "“%1” looks like a time of day; put # before it, or write a node as in “S1: 1 1 2”")
+                    .arg(ui::text::plain(line, 20))};
+    }
+    return Ok{};
+}
+
 } // namespace
 
 std::optional<std::size_t> Reading::find(std::string_view nameOrLabel) const
@@ -126,6 +154,8 @@ Result<Reading> readPosition(std::string_view pasted)
     if (pasted.size() > maxTextBytes)
         return tooLarge(PositionTr::tr("the text has more than %1 bytes").arg(Text::grouped(maxTextBytes)));
     const std::string text = plainTextOf(pasted);
+    if (const Result<Ok> checked = refuseTimesOfDay(text); !checked)
+        return checked.error();
     const bool hasListOfPairs = text.contains("[(");
     Result<Reading> reading = readTokens(tokensOf(text), hasListOfPairs);
     if (reading)

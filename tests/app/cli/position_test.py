@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: MIT
 """raftarium-cli position, and the warning about an impossible start. usage: position_test.py PROGRAM"""
 import json
+import subprocess
 import sys
 import unittest
 
-from commandcase import CommandCase
+from commandcase import PROGRAM, CommandCase
 
 
 class PositionTest(CommandCase):
@@ -61,6 +62,19 @@ class PositionTest(CommandCase):
             error = self.call("position", *words, code=2).stderr
             self.assertIn(cause, error)
             self.assertNotIn("\x1b", error)
+
+    def test_text_that_is_not_utf8_is_refused(self):
+        done = subprocess.run([PROGRAM, "position", "-"], input="S1：1 1\nS2：1".encode("gbk"), capture_output=True,
+                              check=False)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn(b"save it as UTF-8", done.stderr)
+
+    def test_a_time_of_day_is_no_node(self):
+        for time in ("10:42", "9:05", "10:42:07", "10:42 PM", "9:05:59am"):
+            error = self.call("position", "-", given=f"S1: 1 1\n {time} \nS2: 1", code=2).stderr
+            self.assertIn(f"“{time}” looks like a time of day", error)
+        self.assertEqual(self.ask("# 10:42\nS2: 1\nS1: 1 1")["logs"], "1 1 / 1")
+        self.assertEqual(self.ask("1:10 2:10\n1:10 2:11")["logs"], "10 10 / 10 11")
 
     def test_the_scenario_runs_from_empty_disks(self):
         self.assertIs(self.ask("1 / 1 / 2", "--scenario", "how.json")["possible"], True)
