@@ -154,7 +154,7 @@ int runBreak(const QStringList& arguments)
     const std::string path = line.value(QStringLiteral("scenario")).toStdString();
     CommandFiles files(isForced(line));
     if (!path.empty())
-        files.addOutput(path, FileKind::Scenario);
+        files.addOutput(path);
     if (const int code = files.check(isJson); code != 0)
         return code;
 

@@ -6,6 +6,7 @@
 #include "app/support/console.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
+#include "raftcore/files/linereader.h"
 #include "raftcore/files/output.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/storage/witness.h"
@@ -151,6 +152,9 @@ QString CommandFiles::whyProtected(const Output& output) const
         return Tr::tr("that would overwrite a scenario; choose another name, or add --force");
     if (kind == FileKind::Course || kind == FileKind::Translation)
         return Tr::tr("that would overwrite a course or a translation; choose another name, or add --force");
+    if (raft::files::checkReadable(output.path) && !raft::files::LineReader::open(output.path))
+        return Tr::tr("the file cannot be read as text, so it may be somebody's work; choose another name, "
+                      "or add --force");
     const QString suffix = plainSuffix(output.path);
     const bool hasInputSuffix = !suffix.isEmpty() && m_inputSuffixes.contains(suffix);
     if (m_looksLikeInput && m_looksLikeInput({output.path, kind, hasInputSuffix}))

@@ -346,7 +346,7 @@ int runSeeds(const QStringList& arguments, bool isSearch)
     }
     CommandFiles files(parsed->force);
     if (!parsed->scenario.isEmpty())
-        files.addOutput(parsed->scenario.toStdString(), FileKind::Scenario);
+        files.addOutput(parsed->scenario.toStdString());
     files.addOutput(parsed->trace);
     if (const int code = files.check(); code != 0)
         return code;

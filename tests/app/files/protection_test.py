@@ -130,6 +130,15 @@ class Protection(unittest.TestCase):
             self.writes(f"lab --for 50ms --trace {name} --force", name)
             self.writes(f"lab --for 50ms --trace {name}", name)  # It is a mere recording now.
 
+    def test_only_force_replaces_a_scenario(self):
+        (self.folder / "wide.json").write_text(LESSON, encoding="utf-16-le")
+        for line in OUTPUTS:
+            self.refuses(line.format("wide.json"), "cannot be read as text")
+            if "--scenario" in line:
+                self.refuses(line.format("b.json"), "would overwrite a scenario")
+        for name in ("wide.json", "b.json"):
+            self.writes(f"position 1/1/1 --scenario {name} --force", name)
+
     def test_a_solution_does_not_replace_the_same_students_work(self):
         path = self.folder / "handed/a.json"
         path.write_text(json.dumps({**json.loads(path.read_bytes()), "moves": []}), encoding="utf-8")
@@ -165,7 +174,7 @@ class Protection(unittest.TestCase):
         for number, line in enumerate(WRITERS):
             name = f"out{number}.{'log' if 'import' in line else 'json'}"
             (self.folder / name).touch()  # as mktemp does
-            for _ in range(2):
+            for _ in range(1 if "--scenario" in line else 2):
                 self.writes(line.format(name), name)
         for _ in range(2):
             self.writes("grade e01 handed --csv handed/grades", "handed/grades")
