@@ -56,11 +56,12 @@ Library etcd()
         {" at term ", " higher term ", "leadership ", "since quorum", "MsgTimeoutNow", "newRaft "},
         // Course labs borrow etcd's sentences about roles, but not its ids, its loggers or its messages.
         expression(
-            R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: \[?|raft\.node: |\[(?:group|region) \d+\] |[\[,]r\d+/.*\] +(?:\d+ +)?))"
+            R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: \[?|raft\.node: |\[(?:group|region) \d+\] |\brange=\d+ .*: |[\[,]r\d+/.*\] +(?:\d+ +)?))"
             R"([\da-f]+) (?:(?:became \S+|elected leader \w+|is starting a new election) at term \d|)"
             R"(\[term \d+\] starts to transfer leadership|stepped down to follower since quorum)|)"
             R"([\da-f] \[logterm: \d+, index: ?\d+[^\]]*\] (?:sent|cast|voted|rejected|ignored) |)"
             R"([\da-f] \[term: \d+\] received a Msg|[\da-f] received Msg\w*VoteResp\w* (?:rejection )?from |)"
+            R"([\da-f] \[term \d+\] received MsgTimeoutNow from |)"
             R"re("leadership transfer starting","local-member-id")re"),
         expression("^"),
         expression(numberedGroup),
@@ -73,6 +74,9 @@ Library etcd()
           form("received " + vote + R"((?:Resp\w*)?(?<no> rejection)? +from (?<peer>\w+))")},
          {Meaning::Leader, form(R"((?:elected leader|changed leader from \w+ to) (?<leader>\w+))")},
          {Meaning::None, form(R"((?:is starting a new election|lost leader (?<peer>\w+)))")},
+         {Meaning::None,
+          expression(node
+                     + R"(\[term (?<term>\d+)\] received MsgTimeoutNow from \w+ and starts an election)")},
          {Meaning::None,
           expression(node
                      + R"(\[term: (?<term>\d+)\] received a (?:(?<asks>Msg(?:Request)?Vote)|\w+) message )"
@@ -289,6 +293,29 @@ void dateLateStepDownsOfEtcd(Lines& lines)
     }
 }
 
+// "8a0d is starting a new election at term 5" has the term that the node leaves, and its next line gives its new role.
+// An excerpt may have only the former. If a node repeats a term there, the cluster uses pre-votes.
+void completeCampaignsOfEtcd(Lines& lines)
+{
+    std::vector<Line*> campaigns;
+    std::set<std::pair<Member, Term>> distinct;
+    for (Line& line : lines) {
+        if (line.meaning == Meaning::Candidate || line.meaning == Meaning::PreCandidate || line.isPreVote)
+            return;
+        if (line.hasFixedWords
+            && (mentions(line, "is starting a new election") || mentions(line, "and starts an election"))) {
+            campaigns.push_back(&line);
+            distinct.emplace(Member(line.group, line.node), line.term);
+        }
+    }
+    for (Line* line : campaigns) {
+        // A transfer of the leadership skips the pre-vote.
+        const bool isPreVote = distinct.size() < campaigns.size() && !mentions(*line, "MsgTimeoutNow");
+        line->meaning = isPreVote ? Meaning::PreCandidate : Meaning::Candidate;
+        line->term = isPreVote ? line->term : line->term.next();
+    }
+}
+
 // After "received terminated signal, shutting down", a leader first hands over. It stops when that has ended.
 void readStopsOfEtcd(Lines& lines)
 {
@@ -391,6 +418,7 @@ void readLibrary(std::string_view format, Lines& lines, HostNames& names)
     }
     joinPairsOfLines(lines);
     if (format == "etcd") {
+        completeCampaignsOfEtcd(lines);
         dateLateStepDownsOfEtcd(lines);
         readStopsOfEtcd(lines);
     } else if (format == "nats") {

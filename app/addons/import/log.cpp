@@ -53,6 +53,7 @@ public:
                 return tooManyNodes(paths.front());
         }
         assess(paths.front());
+        warnOfEncoding();
         std::ranges::for_each(m_log.runs, tellGuessedNames);
         std::stable_partition(m_log.runs.begin(), m_log.runs.end(),
                               [](const Run& run) { return run.result == TestResult::Failed; });
@@ -96,8 +97,8 @@ private:
                 m_log.shortened += kept.size() < text.size() ? 1U : 0U;
                 const QByteArrayView bytes(kept);
                 Line& line = lines.emplace_back();
-                line.text = bytes.isValidUtf8() ? onOneLine(kept)
-                                                : onOneLine(QString::fromLatin1(bytes).toStdString());
+                m_notUtf8 += bytes.isValidUtf8() ? 0U : 1U;
+                line.text = onOneLine(QString::fromUtf8(bytes).toStdString());
                 if (std::ranges::any_of(kept, [](char c) { return static_cast<unsigned char>(c) >= 0x80U; }))
                     line.text = withPlainSpaces(QString::fromStdString(line.text)).toStdString();
                 line.source = source;
@@ -292,6 +293,22 @@ private:
         }
     }
 
+    void warnOfEncoding()
+    {
+        if (m_notUtf8 == 0)
+            return;
+        const std::string warning =
+            files::ErrorText::tr(
+                "Some lines are not UTF-8 (%1 of %2), so they may be misread. Save the log as UTF-8.")
+                .arg(m_notUtf8, m_log.lines);
+        if (m_log.problem) {
+            m_log.problem->message += ' ' + warning;
+            return;
+        }
+        for (Run& run : m_log.runs)
+            run.warnings.push_back(warning);
+    }
+
     Options m_options;
     Progress m_report;
     Log m_log;
@@ -299,6 +316,7 @@ private:
     Addresses m_addresses{m_names};
     std::map<std::size_t, Lines> m_oddlyNamed; // by file, as they were before their sentences were read
     std::size_t m_bytes = 0, m_fileCount = 0, m_filesDone = 0;
+    std::uint64_t m_notUtf8 = 0; // lines
     double m_done = 0;
 };
 

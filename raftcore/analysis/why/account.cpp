@@ -61,7 +61,7 @@ std::vector<Event> eventsToTell(const Evidence& evidence, std::size_t most)
 }
 
 // No election shows a leader, but a node may have named one when it denied its vote.
-Text whyNoLeaderIsKnown(const std::vector<Event>& told)
+Text whyNoLeaderIsKnown(const ClusterState& state, const std::vector<Event>& told)
 {
     for (const Event& event : told | std::views::reverse) {
         const auto* alive = std::get_if<raft::why::LeaderAlive>(reasons::whyOf(event.body));
@@ -69,6 +69,10 @@ Text whyNoLeaderIsKnown(const std::vector<Event>& told)
             return Tr::tr("The log does not show its election, but %1 has named %2 as its leader.")
                 .arg(text::of(event.node), text::of(alive->leader));
     }
+    if (const NodeState* outdated = state.leader())
+        return Tr::tr("%1 still acts as the leader, but a later term has begun. The log shows no leader of "
+                      "that term.")
+            .arg(text::of(outdated->id));
     return Tr::tr(
         "The lines that Raftarium understood show no leader at this time, but there may have been one.");
 }
@@ -81,7 +85,7 @@ void answerWithFacts(Draft& draft, Ask ask)
     const std::vector<Event> events = eventsToTell(draft.evidence, Account::maxReasons - faults.size());
     const bool isOfLog = draft.evidence.run.isOfLog();
     if (ask == Ask::NoLeader && isOfLog && leaderInForce(draft.state) == nullptr)
-        draft.withholdVerdict(whyNoLeaderIsKnown(events));
+        draft.withholdVerdict(whyNoLeaderIsKnown(draft.state, events));
     else if (events.empty() && faults.empty())
         draft.withholdVerdict(Tr::tr("No election or fault has been recorded yet."));
     else if (isOfLog && std::ranges::any_of(events, hasReason))

@@ -240,6 +240,33 @@ class WhyTest(unittest.TestCase):
         self.call("trace import a.log -o a.raftlog")
         self.assertIn("a has named b:1 as its leader", self.call("why a.raftlog"))
 
+    def answer_for_log(self, text):
+        (self.folder / "a.log").write_text(text)
+        self.call("trace import a.log -o a.raftlog")
+        return self.call("why a.raftlog")
+
+    def test_an_outdated_leader_is_not_denied(self):
+        self.answer_for_log("RAFT [a - g] Received a voteRequest &{term:27 lastTerm:26 candidate:b}\n"
+                            "RAFT [a - g] Stepping down from leader, detected higher term: 27 vs 26\n")
+        self.assertIn("a still acts as the leader, but a later term has begun", self.call("why a.raftlog --at 0s"))
+
+    def test_etcd_announces_an_election_in_the_term_before(self):
+        start = "10:00:01 store=1:1 range=4 [/Table/13-/Max): 1 is starting a new election at term 5\n"
+        transfer = "10:00:02 range=4 4 [term 8] received MsgTimeoutNow from 3 and starts an election\n"
+        self.assertIn("1 starts an election for term 6", self.answer_for_log(start))
+        self.assertIn("4 starts an election for term 9", self.answer_for_log(transfer))
+        for rest in (start, "10:00:01 range=4 1 became pre-candidate at term 5\n"):
+            answer = self.answer_for_log(start + rest)
+            self.assertIn("1 requests pre-votes", answer)
+            self.assertNotIn("term 6", answer)
+
+    def test_a_log_that_is_not_utf8_gets_one_warning(self):
+        for text, code in (("S1 becomes leader in term 1 好\nS2 becomes follower 好\n", 0), ("节点\n节点\n", 3)):
+            (self.folder / "a.log").write_text(text, encoding="gbk")
+            done = subprocess.run([PROGRAM, "trace", "import", "a.log"], cwd=self.folder, text=True,
+                                  capture_output=True, check=False)
+            self.assertEqual((done.returncode, done.stderr.count("not UTF-8 (2 of 2)")), (code, 1), done.stderr)
+
     def test_a_log_without_terms_has_no_term_0(self):
         (self.folder / "a.log").write_text("10:00:01 S1 becomes candidate\n10:00:02 S1 becomes leader\n")
         self.call("trace import a.log -o a.raftlog")
