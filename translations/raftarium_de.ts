@@ -10742,6 +10742,14 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
         <source>the deadline must be longer than zero</source>
         <translation>die Frist muss länger als null sein</translation>
     </message>
+    <message>
+        <source>the file cannot be read as text, so it may be somebody&apos;s work; choose another name, or add --force</source>
+        <translation>die Datei lässt sich nicht als Text lesen und könnte daher jemandes Arbeit sein; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
+    </message>
+    <message>
+        <source>the text is not UTF-8; save it as UTF-8</source>
+        <translation>der Text ist nicht in UTF-8; speichern Sie ihn als UTF-8</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -13392,6 +13400,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>this is not JSON: it contains a zero byte; save text as UTF-8</source>
         <translation>das ist kein JSON: es enthält ein Nullbyte; speichern Sie Text als UTF-8</translation>
     </message>
+    <message>
+        <source>Lines such as line %1 may begin an election or only a pre-vote. Add the lines with “became”, which tell them apart.</source>
+        <translation>Zeilen wie Zeile %1 können eine Wahl oder nur eine Vorwahl beginnen. Ergänzen Sie die Zeilen mit „became“, die beides unterscheiden.</translation>
+    </message>
+    <message>
+        <source>Some lines are not UTF-8 (%1 of %2), so they may be misread. Save the log as UTF-8.</source>
+        <translation>Einige Zeilen sind nicht in UTF-8 (%1 von %2) und werden daher vielleicht falsch gelesen. Speichern Sie das Log als UTF-8.</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15677,6 +15693,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
         <translation>Befehle wie „%1“ entfallen. Die Zahl vor jedem ist sein Term, sofern nicht auch ein Index angegeben ist.</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a time of day; put # before it, or write a node as in “S1: 1 1 2”</source>
+        <translation>„%1“ sieht wie eine Uhrzeit aus; setzen Sie # davor oder schreiben Sie einen Knoten wie in „S1: 1 1 2“</translation>
     </message>
 </context>
 <context>
@@ -33389,6 +33409,10 @@ ab %2</translation>
     <message>
         <source>This build of Raftarium cannot diagnose other programs.</source>
         <translation>Dieser Build von Raftarium kann andere Programme nicht diagnostizieren.</translation>
+    </message>
+    <message>
+        <source>%1 still acts as the leader, but a later term has begun. The log shows no leader of that term.</source>
+        <translation>%1 verhält sich noch als Leader, aber ein späterer Term hat begonnen. Das Log zeigt keinen Leader dieses Terms.</translation>
     </message>
 </context>
 </TS>

@@ -10727,6 +10727,14 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
         <source>the deadline must be longer than zero</source>
         <translation>期限必须大于零</translation>
     </message>
+    <message>
+        <source>the file cannot be read as text, so it may be somebody&apos;s work; choose another name, or add --force</source>
+        <translation>该文件无法作为文本读取，可能是某人的成果；请换一个名称，或加上 --force</translation>
+    </message>
+    <message>
+        <source>the text is not UTF-8; save it as UTF-8</source>
+        <translation>文本不是 UTF-8；请将它保存为 UTF-8</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -13365,6 +13373,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>this is not JSON: it contains a zero byte; save text as UTF-8</source>
         <translation>这不是 JSON：含有零字节；请将文本保存为 UTF-8</translation>
     </message>
+    <message>
+        <source>Lines such as line %1 may begin an election or only a pre-vote. Add the lines with “became”, which tell them apart.</source>
+        <translation>第 %1 行这类行可能表示开始选举，也可能只是预投票。请补上含“became”的行，以区分两者。</translation>
+    </message>
+    <message>
+        <source>Some lines are not UTF-8 (%1 of %2), so they may be misread. Save the log as UTF-8.</source>
+        <translation>有些行不是 UTF-8（%1 / %2），可能被误读。请将日志保存为 UTF-8。</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15642,6 +15658,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
         <translation>“%1”之类的命令已略去。除非同时给出索引，否则每个命令前的数字就是它的任期。</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a time of day; put # before it, or write a node as in “S1: 1 1 2”</source>
+        <translation>“%1”像是一个时刻；请在它前面加上 #，或按“S1: 1 1 2”的形式写节点</translation>
     </message>
 </context>
 <context>
@@ -33277,6 +33297,10 @@ since %2</source>
     <message>
         <source>This build of Raftarium cannot diagnose other programs.</source>
         <translation>此版本的 Raftarium 无法诊断其他程序。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as the leader, but a later term has begun. The log shows no leader of that term.</source>
+        <translation>%1 仍以领导者身份行事，但更晚的任期已经开始。日志没有显示该任期的领导者。</translation>
     </message>
 </context>
 </TS>

@@ -369,6 +369,11 @@ void warnOfDoubtfulNodes(Run& run)
             files::ErrorText::tr("Lines such as line %1 seem to quote another node, so they change no role. "
                                  "If they are about their writer, add a pattern.")
                 .arg(quote->source.line));
+    if (const auto start = std::ranges::find_if(run.lines, &Line::mayBePreVote); start != run.lines.end())
+        run.warnings.push_back(
+            files::ErrorText::tr("Lines such as line %1 may begin an election or only a pre-vote. Add the "
+                                 "lines with “became”, which tell them apart.")
+                .arg(start->source.line));
     const auto hasNoWriter = [](const Line& line) { return line.hasFixedWords && line.node.isEmpty(); };
     if (const auto orphan = std::ranges::find_if(run.lines, hasNoWriter); orphan != run.lines.end())
         run.warnings.push_back(

@@ -311,6 +311,7 @@ void completeCampaignsOfEtcd(Lines& lines)
     for (Line* line : campaigns) {
         // A transfer of the leadership skips the pre-vote.
         const bool isPreVote = distinct.size() < campaigns.size() && !mentions(*line, "MsgTimeoutNow");
+        line->mayBePreVote = !mentions(*line, "MsgTimeoutNow");
         line->meaning = isPreVote ? Meaning::PreCandidate : Meaning::Candidate;
         line->term = isPreVote ? line->term : line->term.next();
     }

@@ -64,6 +64,7 @@ struct Line {
     bool hasFixedWords = false; // A Raft library has printed it, so nothing about it is a guess.
     bool isPreVote = false;     // Its vote or message belongs to a pre-vote.
     bool mayQuote = false;      // It names a role, but in what may be the words of another node.
+    bool mayBePreVote = false;  // It begins a campaign, and the log does not say of which kind.
     bool timesOut = false;      // The node's election timer expires, so it does not lead.
     // It begins an election, even if the node is a candidate already and no term tells the two apart.
     bool isNewCandidacy = false;

@@ -254,6 +254,7 @@ class WhyTest(unittest.TestCase):
         start = "10:00:01 store=1:1 range=4 [/Table/13-/Max): 1 is starting a new election at term 5\n"
         transfer = "10:00:02 range=4 4 [term 8] received MsgTimeoutNow from 3 and starts an election\n"
         self.assertIn("1 starts an election for term 6", self.answer_for_log(start))
+        self.assertIn("or only a pre-vote", self.call("trace import a.log --json"))
         self.assertIn("4 starts an election for term 9", self.answer_for_log(transfer))
         for rest in (start, "10:00:01 range=4 1 became pre-candidate at term 5\n"):
             answer = self.answer_for_log(start + rest)
