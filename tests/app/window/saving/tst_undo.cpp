@@ -117,6 +117,21 @@ private Q_SLOTS:
             !app->comparison().otherSession().state().node(NodeId("S2"))->up); // The parent is as it was.
     }
 
+    void undoDoesNotGoBackToTheRefusedCommandThatMadeTheBranch()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->pass(1s));
+        app->session().seek(raft::Time(1500ms));
+        const QSignalSpy refused(&app->session(), &ui::Session::commandRefused);
+        app->session().submit(command::ForgetLeader{NodeId("S3")}); // It leads.
+        EVENTUALLY(app->branchNames().size() == 2 && !refused.isEmpty());
+        app->session().pause();
+        QVERIFY(app->pass(1s) && app->run("node.kill", "S1") && app->pass(1s) && app->run("edit.undo"));
+        EVENTUALLY(app->session().state().node(NodeId("S1"))->up);
+        QCOMPARE(app->branchNames().size(), 2);
+        QVERIFY(app->session().playhead() > raft::Time(2s));
+    }
+
     void aBranchMayLeaveItsParentBeforeThatBegan()
     {
         const Fixture app;
