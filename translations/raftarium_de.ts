@@ -13402,7 +13402,7 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     </message>
     <message>
         <source>Lines such as line %1 may begin an election or only a pre-vote. Add the lines with “became”, which tell them apart.</source>
-        <translation>Zeilen wie Zeile %1 können eine Wahl oder nur eine Vorwahl beginnen. Ergänzen Sie die Zeilen mit „became“, die beides unterscheiden.</translation>
+        <translation>Zeilen wie Zeile %1 können eine Wahl oder nur ein Pre-Vote beginnen. Ergänzen Sie die Zeilen mit „became“, die beides unterscheiden.</translation>
     </message>
     <message>
         <source>Some lines are not UTF-8 (%1 of %2), so they may be misread. Save the log as UTF-8.</source>
