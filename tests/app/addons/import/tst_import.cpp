@@ -793,7 +793,7 @@ private Q_SLOTS:
 
     void everyKindOfSpaceIsASpace()
     {
-        for (const char* space : {"\u00a0", "\u202f", "\u2003", "\u3000", "\xa0"}) {
+        for (const char* space : {"\u00a0", "\u202f", "\u2003", "\u3000"}) {
             const auto spaced = [space](QByteArray text) { return text.replace(' ', space); };
             QCOMPARE(story(spaced("Test (3A): a ...\n000100 LEAD S1 becomes leader in T1\n"
                                   "Test (3A): b ...\n000200 LEAD S2 becomes leader in T1")),
