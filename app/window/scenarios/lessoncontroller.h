@@ -19,6 +19,7 @@ struct Lesson;
 } // namespace raft::course
 namespace raft::scenario {
 class ScenarioPlayer;
+struct Report;
 struct Scenario;
 } // namespace raft::scenario
 namespace ui {

@@ -217,12 +217,14 @@ class WhyTest(unittest.TestCase):
 
     def test_a_log_gives_no_time_finer_than_its_clock(self):
         lines = ["S1 becomes candidate in term 2", "S2 votes for S1 in term 2", "S1 becomes leader in term 2"]
-        for seconds, duration, median in (("001", "about 1 s", 1000000), ("111", "less than 1 s", 0), ("", "unknown", None)):
+        for seconds, duration, median in (("001", "about 1 s", 1000000), ("111", "less than 1 s", 0),
+                                          ("", "unknown", None)):
             stamps = [f"10:00:0{second} " for second in seconds] or [""] * 3
             (self.folder / "a.log").write_text("\n".join(map(str.__add__, stamps, lines)))
             self.call("trace import a.log -o a.raftlog")
             self.assertRegex(self.call("trace stats a.raftlog"), f"Election durations +{duration}\n")
-            self.assertEqual(json.loads(self.call("trace stats a.raftlog --json"))["electionDurations"]["p50Us"], median)
+            stats = json.loads(self.call("trace stats a.raftlog --json"))
+            self.assertEqual(stats["electionDurations"]["p50Us"], median)
             self.assertIn("only the order", answer := self.call("why a.raftlog"))
             self.assertEqual("0.002 s" in answer, not seconds)
             if seconds == "111":

@@ -142,8 +142,8 @@ private Q_SLOTS:
                  R"(~["became pre-candidate at term 3"] [term=3] [raft_id=5480574] [region_id=51])",
                  R"(~["became candidate at term 8"] [term=8] [raft_id=71] [peer_id=71] [region_id=70])",
                  R"(~["received votes response"] [term=8] [type=MsgRequestVoteResponse] [from=73] [vote=false] [raft_id=71] [region_id=70])",
-                 "\f"
-                 R"(~["[logterm: 7, index: 9, vote: 0] cast vote for 71 [logterm: 7, index: 9] at term 8"] ["msg type"=MsgRequestVote] [term=8] [raft_id=72] [region_id=70])"})),
+                 ("\f"
+                  R"(~["[logterm: 7, index: 9, vote: 0] cast vote for 71 [logterm: 7, index: 9] at term 8"] ["msg type"=MsgRequestVote] [term=8] [raft_id=72] [region_id=70])")})),
             (QStringList{"group 51", "5480574 requests pre-votes", "5480574 requests pre-votes", "group 70",
                          "71 starts an election for term 8", "73 denies 71 its vote",
                          "72 votes for 71 in term 8"}));
@@ -171,8 +171,8 @@ private Q_SLOTS:
                         "~[00007:00002] t16 became candidate"})),
             (QStringList{
                 "group 0", "1 starts an election for term 20",
-                "2 denies 1 its vote in term 20: the candidate's log (last term 13, index 90) is less "
-                "up-to-date than its own (last term 14, index 80)",
+                ("2 denies 1 its vote in term 20: the candidate's log (last term 13, index 90) is less "
+                 "up-to-date than its own (last term 14, index 80)"),
                 "group 7", "2 starts an election for term 15", "3 denies 2 its vote",
                 "2 starts an election for term 16"}));
     }

@@ -4,6 +4,7 @@
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/testclass.h"
 
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QPushButton>
 
@@ -34,11 +35,13 @@ private:
         if (dialog == nullptr)
             return;
         const auto* box = dialog->findChild<QDialogButtonBox*>();
-        for (QAbstractButton* button : box != nullptr ? box->buttons() : QList<QAbstractButton*>()) {
+        if (box == nullptr)
+            return dialog->reject();
+        for (QAbstractButton* button : box->buttons()) {
             if (box->buttonRole(button) == QDialogButtonBox::DestructiveRole)
                 return button->click();
         }
-        QPushButton* ok = box != nullptr ? box->button(QDialogButtonBox::Ok) : nullptr;
+        QPushButton* ok = box->button(QDialogButtonBox::Ok);
         if (ok != nullptr && !ok->isEnabled())
             deadEnds << dialog->windowTitle();
         ok != nullptr && ok->isEnabled() ? ok->click() : dialog->reject();
