@@ -9347,28 +9347,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Die Importdatei für %1 lässt die Übungen ohne jede Bewertung aus: %2.</translation>
     </message>
     <message>
-        <source>The upload lowers the roster&apos;s grade in “%1” for %2.</source>
-        <translation>Die Importdatei senkt in „%1“ die bisherige Punktzahl von %2.</translation>
-    </message>
-    <message>
-        <source>The upload replaces a grade that is not a number in “%1” for %2.</source>
-        <translation>Die Importdatei ersetzt in „%1“ eine Bewertung, die keine Zahl ist, bei %2.</translation>
-    </message>
-    <message>
-        <source>The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them by hand.</source>
-        <translation>Die Importdatei behält in „%1“ „EX“ (entschuldigt) für %2 bei. Sollen stattdessen Punkte gelten, tragen Sie sie von Hand ein.</translation>
-    </message>
-    <message>
-        <source>Cells of “%1” that repeat the roster&apos;s grade, because the student has no file: %2.</source>
-        <translation>Zellen in „%1“, die mangels Abgabe die Punktzahl aus der Teilnehmerliste wiederholen: %2.</translation>
-    </message>
-    <message>
         <source>Canvas may ask which assignment “%1” is.</source>
         <translation>Canvas fragt eventuell, welche Aufgabe „%1“ ist.</translation>
-    </message>
-    <message>
-        <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
-        <translation>„%1“ hat in Canvas %2 Punkte, aber die Übung gibt höchstens %3. Passen Sie --points an.</translation>
     </message>
     <message>
         <source>If it should count, grade its exercise too, with all downloads.</source>
@@ -9415,20 +9395,24 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Sie gehört zu „%1“, aber ihr Download ist nach einer anderen Übung benannt.</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
-        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Mit --only %4 enthält die Importdatei nur diese Spalte, ohne leere Zellen. Dieser Befehl lässt die Spalte weg: %5</translation>
-    </message>
-    <message>
-        <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
-        <translation>In der Teilnehmerliste steht für %1 „EX“ (entschuldigt), und die Importdatei für Canvas behält das bei.</translation>
-    </message>
-    <message>
         <source>It is for “%1”, but most files of its download are for another exercise.</source>
         <translation>Sie gehört zu „%1“, aber die meisten Dateien ihres Downloads gehören zu einer anderen Übung.</translation>
     </message>
     <message>
         <source>The sender&apos;s name is not in UTF-8, so only the ID in the file says whose it is. Grade the platform&apos;s download as it came, without unpacking it.</source>
         <translation>Der Name der einreichenden Person ist nicht in UTF-8, daher zählt nur die Kennung in der Datei. Bewerten Sie den Download der Plattform unverändert, ohne ihn zu entpacken.</translation>
+    </message>
+    <message>
+        <source>%1 keeps the grade “%2” in Canvas. To replace it, clear that cell in the roster, and grade again.</source>
+        <translation>%1 behält in Canvas die Bewertung „%2“. Um sie zu ersetzen, leeren Sie diese Zelle in der Teilnehmerliste und bewerten Sie erneut.</translation>
+    </message>
+    <message>
+        <source>the upload needs a file for each exercise, but “%1” is not a file; name one, or choose one exercise with --only</source>
+        <translation>der Import braucht für jede Übung eine eigene Datei, aber „%1“ ist keine Datei; geben Sie eine an oder wählen Sie mit --only eine einzelne Übung</translation>
+    </message>
+    <message>
+        <source>The upload has a file for each exercise, because an empty cell would erase a grade. Import each of them: %1</source>
+        <translation>Jede Übung hat eine eigene Importdatei, weil eine leere Zelle eine Bewertung löschen würde. Importieren Sie alle: %1</translation>
     </message>
 </context>
 <context>

@@ -9338,28 +9338,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>%1 的导入文件不包含没有任何成绩的练习：%2。</translation>
     </message>
     <message>
-        <source>The upload lowers the roster&apos;s grade in “%1” for %2.</source>
-        <translation>导入后，%2 在“%1”中的成绩会低于名单中的现有成绩。</translation>
-    </message>
-    <message>
-        <source>The upload replaces a grade that is not a number in “%1” for %2.</source>
-        <translation>导入后，%2 在“%1”中的非数字成绩会被替换。</translation>
-    </message>
-    <message>
-        <source>The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them by hand.</source>
-        <translation>导入文件保留了 %2 在“%1”中的“EX”（免交）。如需改为给分，请手动录入。</translation>
-    </message>
-    <message>
-        <source>Cells of “%1” that repeat the roster&apos;s grade, because the student has no file: %2.</source>
-        <translation>“%1”中因学生没有提交而沿用名单中成绩的单元格：%2 个。</translation>
-    </message>
-    <message>
         <source>Canvas may ask which assignment “%1” is.</source>
         <translation>Canvas 可能会询问“%1”对应哪个作业。</translation>
-    </message>
-    <message>
-        <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
-        <translation>“%1”在 Canvas 中满分为 %2，但该练习最多只有 %3 分。请相应设置 --points。</translation>
     </message>
     <message>
         <source>If it should count, grade its exercise too, with all downloads.</source>
@@ -9406,20 +9386,24 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>它属于“%1”，但所在下载包的名称指向另一个练习。</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
-        <translation>“%1”中以下学生的单元格为空：%2。%3 会清除这些学生在该项的已有成绩。使用 --only %4 时，导入文件只含这一列，且没有空单元格。如需去掉这一列，请运行：%5</translation>
-    </message>
-    <message>
-        <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
-        <translation>名单中 %1 的成绩为“EX”（免交），Canvas 的导入文件将其保留。</translation>
-    </message>
-    <message>
         <source>It is for “%1”, but most files of its download are for another exercise.</source>
         <translation>它属于“%1”，但所在下载包中的大多数文件属于另一个练习。</translation>
     </message>
     <message>
         <source>The sender&apos;s name is not in UTF-8, so only the ID in the file says whose it is. Grade the platform&apos;s download as it came, without unpacking it.</source>
         <translation>提交者的姓名不是 UTF-8 编码，因此只能凭文件中的学号判断归属。请直接评阅从平台下载的文件，不要解压。</translation>
+    </message>
+    <message>
+        <source>%1 keeps the grade “%2” in Canvas. To replace it, clear that cell in the roster, and grade again.</source>
+        <translation>%1 在 Canvas 中的成绩“%2”保持不变。如需替换，请清空名单中的该单元格，然后重新评分。</translation>
+    </message>
+    <message>
+        <source>the upload needs a file for each exercise, but “%1” is not a file; name one, or choose one exercise with --only</source>
+        <translation>每个练习需要单独的导入文件，但“%1”不是文件；请指定文件名，或用 --only 只选一个练习</translation>
+    </message>
+    <message>
+        <source>The upload has a file for each exercise, because an empty cell would erase a grade. Import each of them: %1</source>
+        <translation>空单元格会清除已有成绩，因此每个练习各有一个导入文件。请逐个导入：%1</translation>
     </message>
 </context>
 <context>

@@ -50,8 +50,6 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
         const Student& student = book.students[owner];
         const bool hasRow = std::ranges::all_of(
             uploads, [owner](const Upload& upload) { return upload.students.contains(owner); });
-        const bool isExcused = std::ranges::any_of(
-            uploads, [&](const Upload& upload) { return upload.excused.contains({owner, file.exercise}); });
         const bool hasGrade = uploads.empty() ? student.isListed : book.hasGrade(owner, file.exercise);
         // The reason comes before any other remark about the file.
         if (hasGrade && !hasRow)
@@ -59,11 +57,15 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
                 GradeTr::tr("The platform could not identify %1, whose ID is shared or of another kind "
                             "than the others'. Use its export as the roster, or enter the grade by hand.")
                     .arg(student.id));
-        if (isExcused)
-            file.warnings.prepend(
-                GradeTr::tr("The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.")
-                    .arg(student.label()));
-        reaches = reaches && hasGrade && hasRow && !isExcused;
+        reaches = reaches && hasGrade && hasRow;
+        for (const Upload& upload : uploads) {
+            if (const auto kept = upload.kept.find({owner, file.exercise}); kept != upload.kept.end()) {
+                file.warnings.prepend(GradeTr::tr("%1 keeps the grade “%2” in Canvas. To replace it, clear "
+                                                  "that cell in the roster, and grade again.")
+                                          .arg(student.label(), kept->second));
+                reaches = false;
+            }
+        }
     }
     return reaches;
 }
@@ -95,10 +97,11 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
     }
     warnOfUngraded(book);
 
-    Account account{0, 0, {}, book.warnings};
+    Account account;
     std::set<QString> senders;
     for (GradedFile& file : book.files) {
-        const bool isLost = file.total() > 0 && !isOnlyGradescope && !reachesStudents(book, file, uploads);
+        const bool isLeftOut = file.isGraded() && !isOnlyGradescope && !reachesStudents(book, file, uploads);
+        const bool isLost = isLeftOut && file.total() > 0;
         account.graded += file.isGraded() ? 1U : 0U;
         account.notUploaded += isLost ? 1U : 0U;
         if (isLost && !book.leftOut.contains(file.exercise))
@@ -124,6 +127,7 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
             "The upload has the IDs as the students typed them. To check them, add --roster.");
     for (const Upload& upload : uploads)
         account.warnings << upload.notes;
+    account.warnings << book.warnings;
     account.warnings.removeDuplicates();
 
     account.summary << GradeTr::tr("Files graded: %1 of %2").arg(account.graded).arg(book.files.size());

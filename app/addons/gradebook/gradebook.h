@@ -8,7 +8,6 @@
 #include <QCoreApplication>
 #include <QVariant>
 
-#include <functional>
 #include <set>
 
 // What `grade` reads and writes.
@@ -70,8 +69,6 @@ struct Gradebook {
     // The students and exercises with a graded file that was not sent to the wrong assignment.
     std::set<std::pair<std::size_t, std::size_t>> handedIn{};
     std::set<std::size_t> leftOut{}; // the exercises that --only keeps out of the uploads
-    // The lecturer's command with this value for --only, quoted for a shell.
-    std::function<QString(const QString&)> commandWithOnly{};
 
     // For an upload.
     [[nodiscard]] bool hasGrade(std::size_t student, std::size_t exercise) const
@@ -112,10 +109,10 @@ std::string csvOf(const Table& table);
 Table studentsToShow(const Gradebook& book);
 
 struct Upload {
-    Table table;
-    std::set<std::size_t> students{}; // who have a row
-    std::set<std::pair<std::size_t, std::size_t>>
-        excused{};       // students and exercises whose cells get no points
+    QList<Table> tables{};            // one, or one for each exercise if the students differ
+    std::set<std::size_t> students{}; // who have a grade, and whom the platform can identify
+    // The roster's grades that the upload does not replace, by student and exercise.
+    std::map<std::pair<std::size_t, std::size_t>, QString> kept{};
     QStringList notes{}; // what to know before importing it
 };
 Upload uploadFor(const Gradebook& book, Platform platform);
@@ -133,8 +130,6 @@ std::string gradesAsJson(const Gradebook& book, const Account& account);
 // These have the same signature, for a table of options.
 Result<std::string> gradesAsCsv(const Gradebook& book);
 Result<std::string> gradesForExcel(const Gradebook& book);
-Result<std::string> gradesForMoodle(const Gradebook& book);
-Result<std::string> gradesForCanvas(const Gradebook& book);
 Result<std::string> gradesForGradescope(const Gradebook& book);
 
 } // namespace raft::gradebook

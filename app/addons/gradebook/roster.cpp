@@ -263,11 +263,18 @@ private:
         for (std::size_t i = 0; i < header.cells.size(); ++i) {
             const QString column = QString::fromStdString(header.cells[i]);
             const QRegularExpressionMatch match = withNumber.match(column);
-            if (match.hasMatch()
-                && std::ranges::count(m_roster.assignments, column, &CanvasAssignment::column) == 0)
-                m_roster.assignments.push_back(
-                    {column, match.captured(1),
-                     i < points.cells.size() ? rosterCell(points.cells[i]) : QString()});
+            if (!match.hasMatch())
+                continue;
+            std::optional<double> possible;
+            if (i <= points.separators) { // Canvas leaves the cell empty for an assignment without points.
+                const QString cell = i < points.cells.size() ? rosterCell(points.cells[i]) : QString();
+                possible = cell.isEmpty() ? 0 : numberIn(cell);
+            }
+            const auto known = std::ranges::find(m_roster.assignments, column, &CanvasAssignment::column);
+            if (known == m_roster.assignments.end())
+                m_roster.assignments.push_back({column, match.captured(1), possible});
+            else if (known->pointsPossible != possible)
+                known->pointsPossible.reset();
         }
     }
 
@@ -313,6 +320,15 @@ void Student::addBareId(const QString& value)
 {
     set(value.contains(u'@') && cell(Column::Email).isEmpty() ? Column::Email : Column::Number, value);
     aliases << value;
+}
+
+std::optional<double> numberIn(QString cell)
+{
+    // As in Canvas's import, only the last comma or period is a decimal point.
+    static const QRegularExpression thousands(uR"([.,\s](?=.*[.,]))"_s);
+    bool isNumber = false;
+    const double number = cell.remove(thousands).replace(u',', u'.').toDouble(&isNumber);
+    return isNumber ? std::optional(number) : std::nullopt;
 }
 
 Result<Roster> loadRoster(const QStringList& paths)

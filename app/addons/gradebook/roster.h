@@ -30,7 +30,7 @@ struct Student {
 struct CanvasAssignment {
     QString column; // "Homework 1 (5512)"
     QString title;
-    QString pointsPossible{};
+    std::optional<double> pointsPossible{}; // none if the rosters do not say, or disagree
 };
 
 struct Roster {
@@ -38,6 +38,8 @@ struct Roster {
     std::vector<CanvasAssignment> assignments;
     QStringList warnings;
 };
+
+std::optional<double> numberIn(QString cell); // such as "1,000.50" or "1.000,50"
 
 // Class lists, as Moodle, Canvas, Gradescope or a spreadsheet saves them. A student may be in several.
 Result<Roster> loadRoster(const QStringList& paths);

@@ -3,6 +3,8 @@
 
 #include "app/addons/gradebook/gradebook.h"
 
+#include <functional>
+
 namespace raft::gradebook {
 
 QString idKey(const QString& id);        // equal for IDs that differ only in case, blanks or Unicode's forms

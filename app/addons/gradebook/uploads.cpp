@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: MIT
-// The tables that Moodle and Canvas import. Both take an empty cell as the removal of a grade, so an exercise or a
-// student without any grade is left out. So are students who are not on the roster: one makes Moodle refuse the table.
+// The tables that Moodle and Canvas import. Both take an empty cell as the removal of a grade, and neither has a value
+// that leaves a grade as it is. So every cell holds a new grade, even if that takes a table for each exercise.
+// Students who are not on the roster are left out, because one of them makes Moodle refuse the table.
 #include "app/addons/gradebook/gradebook.h"
 #include "app/addons/gradebook/names.h"
+
+#include <cmath>
+#include <ranges>
 
 namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr double roundingOfCanvas = 0.005; // It exports two decimals.
 
 // The platform's own column comes first, also where it is empty: the platform would not know another value.
 QString uploadCell(const Student& student, const UploadColumn& column)
@@ -22,16 +24,20 @@ QString uploadCell(const Student& student, const UploadColumn& column)
                                                                            : student.cell(column.column);
 }
 
-QVariantList identityOf(const Student& student, Platform platform)
+QVariantList identityOf(const Student& student, Platform platform, const std::set<Column>& emptyColumns)
 {
     // Canvas has no column for email addresses, but they are its usual logins.
     const bool hasOnlyEmail = student.cell(Column::CanvasId).isEmpty()
         && student.cell(Column::Number).isEmpty() && student.cell(Column::Login).isEmpty();
     QVariantList row;
-    for (const UploadColumn& column : uploadColumns(platform))
-        row << (platform == Platform::Canvas && column.column == Column::Login && hasOnlyEmail
-                    ? student.cell(Column::Email)
-                    : uploadCell(student, column));
+    for (const UploadColumn& column : uploadColumns(platform)) {
+        if (emptyColumns.contains(column.column))
+            row << QString();
+        else if (platform == Platform::Canvas && column.column == Column::Login && hasOnlyEmail)
+            row << student.cell(Column::Email);
+        else
+            row << uploadCell(student, column);
+    }
     return row;
 }
 
@@ -74,8 +80,9 @@ bool warnOfDroppedZeros(const Gradebook& book, const UploadColumn& column, Uploa
     return !warning.isEmpty();
 }
 
-// Moodle identifies all users by one column, and a row in which that is empty gets no grade or the wrong student's.
-void keepKnownToMoodle(const Gradebook& book, Upload& upload)
+// Moodle identifies all users by one column, and gives the grade of a row in which that is empty to the student above.
+// This returns the columns with such gaps. They must stay empty, so that Moodle refuses to identify users by them.
+std::set<Column> keepKnownToMoodle(const Gradebook& book, Upload& upload)
 {
     const std::span<const UploadColumn> columns = uploadColumns(Platform::Moodle);
     const auto gaps = [&](const UploadColumn& column) {
@@ -85,13 +92,17 @@ void keepKnownToMoodle(const Gradebook& book, Upload& upload)
     const auto countGaps = [&gaps](const UploadColumn& column) { return gaps(column).size(); };
     for (const std::size_t student : gaps(*std::ranges::min_element(columns, {}, countGaps)))
         upload.students.erase(student);
+    std::set<Column> withGaps;
     QStringList filled;
     for (const UploadColumn& column : columns) {
-        if (!warnOfDroppedZeros(book, column, upload) && countGaps(column) == 0)
+        if (countGaps(column) > 0)
+            withGaps.insert(column.column);
+        else if (!warnOfDroppedZeros(book, column, upload))
             filled << u"“%1”"_s.arg(column.name);
     }
     if (!upload.students.empty() && !filled.isEmpty())
         upload.notes << GradeTr::tr("In Moodle, identify users by %1.").arg(filled.join(GradeTr::tr(" or ")));
+    return withGaps;
 }
 
 // Canvas tries the columns of each row in turn.
@@ -108,13 +119,6 @@ void keepKnownToCanvas(const Gradebook& book, Upload& upload)
         upload.students.erase(student);
     for (const UploadColumn& column : uploadColumns(Platform::Canvas))
         warnOfDroppedZeros(book, column, upload);
-}
-
-std::optional<double> numberIn(QString cell)
-{
-    bool isNumber = false;
-    const double number = cell.replace(u',', u'.').toDouble(&isNumber);
-    return isNumber ? std::optional(number) : std::nullopt;
 }
 
 // "Homework 1" is "Homework 1: the lost write", but not "Homework 10" or "Homework 1: another task".
@@ -148,6 +152,33 @@ const CanvasAssignment* assignmentFor(const Gradebook& book, const GradedExercis
     return nullptr;
 }
 
+// If the assignment's points are unknown, this is a percentage, which Canvas scales by itself.
+QVariant gradeInCanvas(double points, double mostPoints, std::optional<double> pointsPossible)
+{
+    // An assignment without points is for extra credit, and has no scale.
+    if (mostPoints == 0 || pointsPossible == 0)
+        return points;
+    const double share = points / mostPoints;
+    if (!pointsPossible)
+        return QString(cellText(100 * share) + u'%');
+    // Canvas exports two decimals, and the next run compares its grade with that export.
+    return std::round(100 * share * *pointsPossible) / 100;
+}
+
+// A higher grade, an excuse ("EX") or a letter may be the lecturer's own decision, which no file can bring back.
+bool mayReplace(const QString& present, const QVariant& grade)
+{
+    const std::optional<double> before = numberIn(present);
+    const std::optional<double> after = numberIn(cellText(grade));
+    return present.isEmpty() || (before && after && *after >= *before);
+}
+
+struct GradeColumn {
+    QString title;
+    double pointsPossible = 0;
+    std::map<std::size_t, QVariant> grades{}; // by student
+};
+
 class UploadWriter {
 public:
     UploadWriter(const Gradebook& book, Platform platform)
@@ -160,127 +191,95 @@ public:
     {
         m_upload.students = m_book.gradedStudents();
         if (m_platform == Platform::Moodle)
-            keepKnownToMoodle(m_book, m_upload);
+            m_emptyColumns = keepKnownToMoodle(m_book, m_upload);
         else
             keepKnownToCanvas(m_book, m_upload);
-        m_upload.table.append(QVariantList());
-        for (const UploadColumn& column : uploadColumns(m_platform))
-            m_upload.table.first() << QString(column.name);
-        for (const std::size_t student : m_upload.students)
-            m_upload.table.append(identityOf(m_book.students[student], m_platform));
         QStringList leftOut;
         for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
-            if (std::ranges::any_of(m_upload.students,
-                                    [&](std::size_t each) { return m_book.hasGrade(each, exercise); }))
-                m_columns.push_back(exercise);
+            if (GradeColumn column = columnFor(exercise); !column.grades.empty())
+                m_columns.push_back(std::move(column));
             else if (!m_book.leftOut.contains(exercise))
                 leftOut << u"“%1”"_s.arg(m_book.exercises[exercise].title());
         }
-        for (const std::size_t exercise : m_columns)
-            addColumn(exercise);
-        if (m_platform == Platform::Canvas)
-            m_upload.table.insert(1, m_pointsPossible);
-        if (m_upload.students.empty())
+        if (m_columns.empty())
             m_upload.notes << GradeTr::tr("The upload for %1 has no grades. Do not import it.").arg(m_name);
         else if (!leftOut.isEmpty())
             m_upload.notes << GradeTr::tr("The upload for %1 leaves out the exercises without any grade: %2.")
                                   .arg(m_name, leftOut.join(u", "));
+
+        const auto hasSameStudents = [this](const GradeColumn& column) {
+            return std::ranges::equal(column.grades | std::views::keys,
+                                      m_columns.front().grades | std::views::keys);
+        };
+        if (std::ranges::all_of(m_columns, hasSameStudents)) {
+            m_upload.tables << tableOf(m_columns);
+        } else {
+            for (const GradeColumn& column : m_columns)
+                m_upload.tables << tableOf({column});
+        }
         return std::move(m_upload);
     }
 
 private:
-    void addColumn(std::size_t index)
+    GradeColumn columnFor(std::size_t index)
     {
         const GradedExercise& exercise = m_book.exercises[index];
-        const CanvasAssignment* assignment =
-            m_platform == Platform::Canvas ? assignmentFor(m_book, exercise) : nullptr;
-        // Canvas would read the first of two columns of one name twice.
-        QString title = assignment != nullptr ? assignment->column : exercise.title();
-        if (m_upload.table.first().contains(title))
-            title += u" #%1"_s.arg(index + 1);
-        m_upload.table.first() << title;
-        if (m_platform == Platform::Canvas)
-            addPointsPossible(exercise, assignment, title);
-        int repeated = 0;
-        QStringList empty;
-        QStringList lowered;
-        QStringList replaced;
-        QStringList excused;
-        for (qsizetype row = 1; const std::size_t place : m_upload.students) {
+        const bool isCanvas = m_platform == Platform::Canvas;
+        const CanvasAssignment* assignment = isCanvas ? assignmentFor(m_book, exercise) : nullptr;
+        const auto theirPoints = assignment != nullptr ? assignment->pointsPossible : std::nullopt;
+        GradeColumn column{assignment != nullptr ? assignment->column : exercise.title(),
+                           theirPoints.value_or(exercise.mostPoints())};
+        // Canvas would take two columns of one name for the same one, even in different files.
+        if (std::ranges::count(m_columns, column.title, &GradeColumn::title) > 0
+            || std::ranges::count(uploadColumns(m_platform), column.title, &UploadColumn::name) > 0)
+            column.title += u" #%1"_s.arg(index + 1);
+        for (const std::size_t place : m_upload.students) {
+            if (!m_book.hasGrade(place, index))
+                continue;
             const Student& student = m_book.students[place];
+            const double points = student.best[index]->total();
+            const QVariant grade =
+                isCanvas ? gradeInCanvas(points, exercise.mostPoints(), theirPoints) : points;
             const auto present =
-                assignment != nullptr ? student.cells.find(columnKey(title)) : student.cells.end();
-            const QString kept = present != student.cells.end() ? present->second : QString();
-            if (!m_book.hasGrade(place, index)) {
-                m_upload.table[row++] << kept;
-                if (kept.isEmpty())
-                    empty << student.label();
-                else
-                    ++repeated;
-            } else if (kept.compare(u"EX", Qt::CaseInsensitive) == 0) {
-                m_upload.table[row++] << kept;
-                m_upload.excused.insert({place, index});
-                excused << student.id;
-            } else {
-                m_upload.table[row++] << student.best[index]->total();
-                if (numberIn(kept) > student.best[index]->total() + roundingOfCanvas)
-                    lowered << student.id;
-                else if (!kept.isEmpty() && !numberIn(kept))
-                    replaced << u"%1 (%2)"_s.arg(student.id, kept);
-            }
+                assignment != nullptr ? student.cells.find(columnKey(column.title)) : student.cells.end();
+            if (present == student.cells.end() || mayReplace(present->second, grade))
+                column.grades[place] = grade;
+            else
+                m_upload.kept[{place, index}] = present->second;
         }
-        const auto note = [&](const QString& text, const QStringList& students) {
-            if (!students.isEmpty())
-                m_upload.notes << text.arg(title, students.join(u", "));
-        };
-        note(GradeTr::tr("The upload lowers the roster's grade in “%1” for %2."), lowered);
-        note(GradeTr::tr("The upload replaces a grade that is not a number in “%1” for %2."), replaced);
-        note(GradeTr::tr("The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them "
-                         "by hand."),
-             excused);
-        if (repeated > 0)
-            m_upload.notes << GradeTr::tr(
-                                  "Cells of “%1” that repeat the roster's grade, because the student has no "
-                                  "file: %2.")
-                                  .arg(title, QString::number(repeated));
-        if (empty.isEmpty())
-            return;
-        // A student has a row only for a grade, so a column with gaps is never the only one.
-        QStringList others;
-        for (const std::size_t other : m_columns) {
-            if (other != index)
-                others << QString::number(other + 1);
-        }
-        m_upload.notes
-            << GradeTr::tr("Empty cells in “%1”: %2. %3 will erase any grade that these students have there. "
-                           "With --only %4, the upload has this column alone, without empty cells. "
-                           "To leave the column out, run: %5")
-                   .arg(title, empty.join(u"; "), m_name, QString::number(index + 1),
-                        m_book.commandWithOnly(others.join(u',')));
+        if (isCanvas && assignment == nullptr && !column.grades.empty())
+            m_upload.notes << GradeTr::tr("Canvas may ask which assignment “%1” is.").arg(column.title);
+        return column;
     }
 
-    void addPointsPossible(const GradedExercise& exercise, const CanvasAssignment* assignment,
-                           const QString& title)
+    // The columns must have grades for the same students.
+    Table tableOf(const std::vector<GradeColumn>& columns) const
     {
-        const std::optional<double> theirs =
-            assignment != nullptr ? numberIn(assignment->pointsPossible) : std::nullopt;
-        m_pointsPossible << theirs.value_or(exercise.mostPoints());
-        if (assignment == nullptr)
-            m_upload.notes << GradeTr::tr("Canvas may ask which assignment “%1” is.").arg(title);
-        else if (theirs && std::abs(*theirs - exercise.mostPoints()) > roundingOfCanvas)
-            m_upload.notes << GradeTr::tr(
-                                  "“%1” has %2 points in Canvas, but the exercise gives at most %3. Set "
-                                  "--points to match.")
-                                  .arg(title, QString::number(*theirs),
-                                       QString::number(exercise.mostPoints()));
+        QVariantList header;
+        for (const UploadColumn& column : uploadColumns(m_platform))
+            header << QString(column.name);
+        QVariantList pointsPossible{u"Points Possible"_s, {}, {}, {}, {}}; // Canvas's second row
+        std::map<std::size_t, QVariantList> grades;
+        for (const GradeColumn& column : columns) {
+            header << column.title;
+            pointsPossible << column.pointsPossible;
+            for (const auto& [student, grade] : column.grades)
+                grades[student] << grade;
+        }
+        Table table{header};
+        if (m_platform == Platform::Canvas)
+            table << pointsPossible;
+        for (const auto& [student, cells] : grades)
+            table << identityOf(m_book.students[student], m_platform, m_emptyColumns) + cells;
+        return table;
     }
 
     const Gradebook& m_book;
     Platform m_platform;
     QString m_name;
     Upload m_upload;
-    std::vector<std::size_t> m_columns; // the exercises that have a grade in the upload
-    QVariantList m_pointsPossible{u"Points Possible"_s, {}, {}, {}, {}}; // Canvas's second row
+    std::set<Column> m_emptyColumns;
+    std::vector<GradeColumn> m_columns; // of the exercises that have a grade in the upload
 };
 
 } // namespace
@@ -288,16 +287,6 @@ private:
 Upload uploadFor(const Gradebook& book, Platform platform)
 {
     return UploadWriter(book, platform).write();
-}
-
-Result<std::string> gradesForMoodle(const Gradebook& book)
-{
-    return csvOf(uploadFor(book, Platform::Moodle).table);
-}
-
-Result<std::string> gradesForCanvas(const Gradebook& book)
-{
-    return csvOf(uploadFor(book, Platform::Canvas).table);
 }
 
 } // namespace raft::gradebook

@@ -175,7 +175,7 @@ class Grading(unittest.TestCase):
             ",".join(columns) + ',Quiz\n    Points Possible,,,,,5\n"Ng, Zoë",41,007,zoe,A,3\n', encoding="utf-8")
         self.cli(*grade, "--roster", "canvas.txt", "--canvas", "c.csv")
         self.assertEqual(self.table("c.csv"), [columns + titles, ["Points Possible", "", "", "", "", "10", "4.5"],
-                                               ["Ng, Zoë", "41", "007", "zoe", "A", "8", "4.5"]])
+                                               ["Ng, Zoë", "41", "007", "zoe", "A", "80%", "100%"]])
         self.cli("grade", "e01", "in/a.json", "--points", "8,2", "--gradescope", "results.json")
         tests = json.loads((self.folder / "results.json").read_text(encoding="utf-8"))["tests"]
         self.assertEqual([(test["score"], test["max_score"]) for test in tests], [(8, 8), (0, 2)])

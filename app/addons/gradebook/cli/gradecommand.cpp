@@ -12,7 +12,6 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/jobs/parallel.h"
-#include "raftcore/text/shellword.h"
 
 #include <QFileInfo>
 
@@ -30,15 +29,28 @@ namespace {
 struct GradeOutput {
     const char* option;
     const char* suffix;
-    raft::Result<std::string> (*write)(const Gradebook&);
+    raft::Result<std::string> (*write)(const Gradebook&); // null for an upload, which can be several files
     std::optional<Platform> platform{};
 };
 
 constexpr std::array gradeOutputs{
     GradeOutput{"csv", ".csv", gradesAsCsv}, GradeOutput{"excel", ".xlsx", gradesForExcel},
-    GradeOutput{"moodle", ".csv", gradesForMoodle, Platform::Moodle},
-    GradeOutput{"canvas", ".csv", gradesForCanvas, Platform::Canvas},
+    GradeOutput{"moodle", ".csv", nullptr, Platform::Moodle},
+    GradeOutput{"canvas", ".csv", nullptr, Platform::Canvas},
     GradeOutput{"gradescope", "results.json", gradesForGradescope, Platform::Gradescope}};
+
+struct OutputFile {
+    QString path;
+    GradeOutput output;
+    Table upload{};
+};
+
+// The files of an upload are "upload.csv", "upload-2.csv" and so on.
+QString pathOfPart(const QString& path, qsizetype part)
+{
+    const qsizetype dot = path.endsWith(u".csv", Qt::CaseInsensitive) ? path.lastIndexOf(u'.') : path.size();
+    return part == 0 ? path : QString(path).insert(dot, u"-%1"_s.arg(part + 1));
+}
 
 int cannotGrade(const std::string& reason, int code = 2)
 {
@@ -150,20 +162,6 @@ raft::Result<std::set<std::size_t>> exercisesLeftOut(const QStringList& lists, s
     return leftOut;
 }
 
-// `arguments` begin with "grade".
-QString commandWithOnly(const QStringList& arguments, const QString& list)
-{
-    QStringList words{u"raftarium-cli grade --only"_s, list};
-    const qsizetype optionsEnd = arguments.contains(u"--") ? arguments.indexOf(u"--") : arguments.size();
-    for (qsizetype i = 1; i < arguments.size(); ++i) {
-        if (i >= optionsEnd || arguments[i].section(u'=', 0, 0) != u"--only")
-            words << raft::shellWord(arguments[i]);
-        else if (!arguments[i].contains(u'='))
-            ++i;
-    }
-    return words.join(u' ');
-}
-
 raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
 {
     const QStringList words = line.words();
@@ -192,8 +190,12 @@ raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
     for (const GradedExercise& exercise : book.exercises)
         ownFiles << QString::fromStdString(exercise.scenario.path);
     for (const GradeOutput& output : gradeOutputs) {
-        if (const QString path = line.value(QLatin1String(output.option)); isGradeTable(path, output.suffix))
-            ownFiles << path;
+        const qsizetype maxParts = output.write != nullptr ? 1 : std::ssize(book.exercises);
+        for (qsizetype part = 0; part < maxParts && line.isSet(QLatin1String(output.option)); ++part) {
+            const QString path = pathOfPart(line.value(QLatin1String(output.option)), part);
+            if (isGradeTable(path, output.suffix))
+                ownFiles << path;
+        }
     }
     auto files = filesToGrade(words.mid(1), ownFiles);
     if (!files)
@@ -204,14 +206,43 @@ raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
     return book;
 }
 
-int checkFiles(const app::CommandLine& line, const Gradebook& book)
+// Also adds a warning that names the files of an upload, if there are several.
+raft::Result<std::vector<OutputFile>> filesToWrite(const app::CommandLine& line, Gradebook& book)
+{
+    std::vector<OutputFile> files;
+    for (const GradeOutput& output : gradeOutputs) {
+        if (!line.isSet(QLatin1String(output.option)))
+            continue;
+        const QString path = line.value(QLatin1String(output.option));
+        if (output.write != nullptr) {
+            files.push_back({path, output});
+            continue;
+        }
+        QStringList paths;
+        for (const Table& table : uploadFor(book, *output.platform).tables) {
+            paths << pathOfPart(path, paths.size());
+            files.push_back({paths.last(), output, table});
+        }
+        if (paths.size() == 1)
+            continue;
+        const auto location = raft::platform::Location::ofOutput(path.toStdString());
+        if (location.descriptor >= 0 || (location.status && !location.isRegularFile()))
+            return gradeError(
+                GradeTr::tr("the upload needs a file for each exercise, but “%1” is not a file; "
+                            "name one, or choose one exercise with --only")
+                    .arg(path));
+        book.warnings << GradeTr::tr("The upload has a file for each exercise, because an empty cell would "
+                                     "erase a grade. Import each of them: %1")
+                             .arg(paths.join(u", "));
+    }
+    return files;
+}
+
+int checkFiles(const app::CommandLine& line, const Gradebook& book, const std::vector<OutputFile>& outputs)
 {
     CommandFiles files(isForced(line));
-    bool areTables = true;
-    for (const GradeOutput& output : gradeOutputs) {
-        const QString option = QLatin1String(output.option);
-        areTables = areTables && (!line.isSet(option) || isGradeTable(line.value(option), output.suffix));
-    }
+    const bool areTables = std::ranges::all_of(
+        outputs, [](const OutputFile& file) { return isGradeTable(file.path, file.output.suffix); });
     // Any file can be a student's upload, even a damaged one or one in the wrong format.
     files.recognizeInputs([areTables](const ExistingFile&) { return !areTables; });
     for (const GradedExercise& exercise : book.exercises)
@@ -222,17 +253,15 @@ int checkFiles(const app::CommandLine& line, const Gradebook& book)
         if (!file.contents || QFileInfo::exists(QString::fromStdString(file.path)))
             files.protectInput(file.path); // An unreadable file in a folder gets a row.
     }
-    for (const GradeOutput& output : gradeOutputs) {
-        if (line.isSet(QLatin1String(output.option)))
-            files.addOutput(line.value(QLatin1String(output.option)).toStdString());
-    }
+    for (const OutputFile& file : outputs)
+        files.addOutput(file.path.toStdString());
     if (const int code = files.check(line.isSet(u"json"_s)); code != 0 || isForced(line))
         return code;
-    for (const GradeOutput& output : gradeOutputs) {
-        if (const QString path = line.value(QLatin1String(output.option)); isLecturersTable(path, book))
+    for (const OutputFile& file : outputs) {
+        if (isLecturersTable(file.path, book))
             return cannotGrade(
                 raft::files::cannotWrite(
-                    path.toStdString(),
+                    file.path.toStdString(),
                     GradeTr::tr(
                         "that would overwrite a table of your own; choose another name, or add --force")
                         .toStdString())
@@ -314,22 +343,21 @@ int runGrade(const QStringList& arguments)
     raft::Result<Gradebook> book = gradebookFor(line);
     if (!book)
         return cannotGrade(book.error().message);
-    if (const int code = checkFiles(line, *book); code != 0)
-        return code;
     gradeFiles(*book,
                line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
                                         : raft::course::Grading::AsHandedOut);
-    book->commandWithOnly = [&arguments](const QString& list) { return commandWithOnly(arguments, list); };
     findOwners(*book);
     findStrays(*book);
+    // Only the grades tell how many files an upload needs.
+    const auto outputs = filesToWrite(line, *book);
+    if (!outputs)
+        return cannotGrade(outputs.error().message);
+    if (const int code = checkFiles(line, *book, *outputs); code != 0)
+        return code;
     report(*book, line);
-    for (const GradeOutput& output : gradeOutputs) {
-        if (!line.isSet(QLatin1String(output.option)))
-            continue;
-        const raft::Result<std::string> bytes = output.write(*book);
-        const auto written = bytes
-            ? raft::files::writeFile(line.value(QLatin1String(output.option)).toStdString(), *bytes)
-            : bytes.error();
+    for (const auto& [path, output, upload] : *outputs) {
+        const raft::Result<std::string> bytes = output.write != nullptr ? output.write(*book) : csvOf(upload);
+        const auto written = bytes ? raft::files::writeFile(path.toStdString(), *bytes) : bytes.error();
         if (!written)
             return cannotGrade(written.error().message, 3);
     }

@@ -6,7 +6,6 @@ import gzip
 import html
 import io
 import json
-import os
 import random
 import re
 import subprocess
@@ -79,6 +78,20 @@ class Case(unittest.TestCase):
     def table(self, name: str = "up.csv") -> list[list[str]]:
         return list(csv.reader((self.folder / name).read_text(encoding="utf-8").splitlines()))
 
+    def uploads(self) -> list[list[list[str]]]:
+        """The tables of all files that the last run's upload consists of. None of them would erase a grade."""
+        named = re.search(r"Import each of them: (.*)", self.said)
+        tables = [self.table(name) for name in (named[1].split(", ") if named else ["up.csv"])]
+        for header, *rows in tables:
+            first = 5 if header[0] == "Student" else 3
+            self.assertEqual([row for row in rows if "" in row[first:] or len(row) != len(header)], [])
+        return tables
+
+    def moodle_grades(self) -> dict[tuple[str, str], str]:
+        """By ID number and exercise."""
+        return {(row[0], title): cell for header, *rows in self.uploads() for row in rows
+                for title, cell in zip(header[3:], row[3:])}
+
     def totals(self, download: Members | bytes, *rosters: str) -> dict[str, float]:
         """The points of the roster's students who have a file."""
         self.write("all.zip", download if isinstance(download, bytes) else zipped(download))
@@ -100,7 +113,7 @@ class Rosters(Case):
                        "名,姓,学号,用户名,Email地址", "Vorname,Name,Matrikelnr.,Login,E-Mail"):
             roster = f"{header}\nZoë,Ng,007,zoe,z@u.example\nBo,Li,,bo,b@u.example\n"
             self.assertEqual(self.upload("moodle", roster, typed=("Z@u.example", "bo")),
-                             [["007", "zoe", "z@u.example"], ["", "bo", "b@u.example"]], header)
+                             [["", "zoe", "z@u.example"], ["", "bo", "b@u.example"]], header)
             self.assertIn("identify users by “Username” or “Email address”", self.said)
             self.assertEqual(self.upload("canvas", roster, typed=("7",)), [["Zoë Ng", "", "007", "zoe", ""]], header)
 
@@ -123,7 +136,14 @@ class Rosters(Case):
     def test_sections_add_up_and_a_student_counts_once(self) -> None:
         self.assertEqual(self.upload("moodle", "Student ID,Name\n007,Zoë Ng", "008\n",
                                      'SID;Name;Email\n007;"Ng, Zoë";z@u.example'),
-                         [["007", "", "z@u.example"], ["008", "", ""]])
+                         [["007", "", ""], ["008", "", ""]])
+        self.assertEqual(self.upload("moodle", "Student ID,Name\n007,Zoë Ng", 'SID;Name;Email\n007;"Ng, Zoë";z@u',
+                                     typed=("007",)), [["007", "", "z@u"]])
+
+    def test_moodle_gets_no_column_that_identifies_only_some_students(self) -> None:
+        # Moodle would give the grade of a row without an ID number to the student in the row above.
+        self.assertEqual(self.upload("moodle", "ID number,Username,Email\n007,zoe,us@u\n,bo,us@u", typed=("zoe", "bo")),
+                         [["", "zoe", ""], ["", "bo", ""]])
 
     def test_tables_come_as_people_save_them(self) -> None:
         for roster in ("#,Student ID,Name\n1,007,Zoë\n#2,008,Bo\n# 3,009,Gone", "sep=;\nID;4711\nName;Student_ID\n;\n"
@@ -246,7 +266,9 @@ class SeveralIds(Case):
         names = [self.write(f"{i}.zip", zipped(download)) for i, download in enumerate(downloads)]
         options = ["--roster", self.write("r.csv", roster)] if roster else []
         self.run_grade("e01", *names, "--exercise", "e02", "--points", "1,0", *options, "--moodle", "up.csv")
-        return sorted([row[0], *row[3:]] for row in self.table()[1:])
+        grades = self.moodle_grades()
+        return [[student, *(grades.get((student, title), "") for title in TITLES)]
+                for student in sorted({student for student, _ in grades})]
 
     def test_one_sender_is_one_student(self) -> None:
         for other in ("ZOE@u.example", "zoe", ""):
@@ -406,9 +428,8 @@ class Strays(Case):
     def upload(self, *arguments: str, points: str = "8,0") -> str:
         """The upload's grades, written like the files."""
         self.run_grade(*arguments, "--roster", "r.csv", "--points", points, "--moodle", "up.csv")
-        header, *rows = self.table()
-        return " ".join(row[0] + title.split()[1][0] + ("-" if cell == "0" else "+")
-                        for row in rows for title, cell in zip(header[3:], row[3:]) if cell)
+        return " ".join(student + title.split()[1][0] + ("-" if cell == "0" else "+")
+                        for (student, title), cell in sorted(self.moodle_grades().items()))
 
     def test_the_name_says_what_a_download_is_for(self) -> None:
         for name in ("DS-Homework 2-4711.zip", "homework_02.zip", "week1/Week 2 (1).zip"):
@@ -429,7 +450,7 @@ class Strays(Case):
         for name in ("Raft.zip", "Homework-4711.zip", "week2/late.zip", "Homework 1, Homework 2.zip",
                      "Homework 1 and 2.zip", "week1-2.zip"):
             self.assertEqual(self.upload("course", self.download(name, both)), both, name)
-            self.assertNotRegex(self.said, "not in the upload|Empty cells")
+            self.assertNotRegex(self.said, "not in the upload|Import each")
 
     def test_a_stray_counts_beside_its_students_own_file(self) -> None:
         downloads = self.download("week1.zip", "Cy1+ Dee1-"), self.download("week2.zip", "Ada2+ Cy1- Dee1+ Eve1+")
@@ -446,19 +467,13 @@ class Strays(Case):
         self.assertEqual(self.upload("course", first, section), "Ada1+ Bo1+ Cy1- Dee1-")
         self.assertNotIn("another exercise", self.said)
 
-    def test_the_warning_about_empty_cells_has_a_command_that_works(self) -> None:
-        download = self.download("-it's `$HOME` \"%1\" (1).zip", "Ada1+ Ada2+ Bo2- Dee1+")
-        for only in ([], ["--only", "1,2"], ["--only=2", "--only=1"]):
-            self.run_grade("course", "--roster", "r.csv", *only, "--moodle", "up.csv", "--", download)
-            commands = re.findall(r"Empty cells in “Homework (\d): Raft”: (\w+).*--only \1,.*run: (.*)", self.said)
-            self.assertEqual([each[:2] for each in commands], [("1", "Bo"), ("2", "Dee")])
-            for (_, _, command), rows in zip(commands, ([["Ada", "1"], ["Bo", "0"]], [["Ada", "1"], ["Dee", "1"]])):
-                done = subprocess.run(["/bin/sh", "-c", command], cwd=self.folder, capture_output=True, check=True,
-                                      env={**os.environ, "PATH": f"{CLI.parent}:{os.environ['PATH']}"})
-                self.assertEqual([[row[0], *row[3:]] for row in self.table()[1:]], rows)
-                self.assertNotIn(b"Empty cells", done.stderr)
+    def test_only_chooses_the_exercises(self) -> None:
+        download = self.download("all.zip", "Ada1+ Ada2+ Bo2- Dee1+")
+        for only, grades in ((["--only", "1"], "Ada1+ Dee1+"), (["--only=2"], "Ada2+ Bo2-"),
+                             (["--only=2", "--only=1"], "Ada1+ Ada2+ Bo2- Dee1+")):
+            self.assertEqual(self.upload("course", download, *only), grades)
         for wrong in ("0", "3", "1,", "week1"):
-            self.run_grade("course", "./" + download, "--only", wrong, code=2)
+            self.run_grade("course", download, "--only", wrong, code=2)
 
     def test_gradescope_tells_a_student_which_file_to_send(self) -> None:
         def outputs(*files: str) -> list[str]:
@@ -479,34 +494,119 @@ class Strays(Case):
         self.assertLess(len(header), 300)
 
 
-class Uploads(Case):
-    def test_no_grade_is_erased_silently(self) -> None:
-        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008", 1), "c.json": work("009", 1)}))
-        self.write("r.csv", f"{CANVAS},Choose the leader (51)\n    Points Possible,,,,,5.00\n" + "".join(
-            f"S{i},4{i},00{i},s{i},A,{grade}\n" for i, grade in ((6, "4"), (7, "3"), (8, "EX"), (9, ""))))
-        self.run_grade("all", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")
-        self.assertEqual([row[5:] for row in self.table()],
-                         [["Choose the leader (51)", TITLES[1]], ["5", "2"], ["1", ""], ["EX", "1"], ["", "1"]])
-        for note in ("Empty cells in “Choose the leader (51)”: S9 (009). Canvas will erase",
-                     "has 5 points in Canvas", "lowers the roster's grade in “Choose the leader (51)” for 007"):
-            self.assertIn(note, self.said)
-        # A file for another exercise is no reason to upload 0 points.
-        self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv", "--force")
-        self.assertEqual(self.table()[1:], [["007", "s7", "", "1"]])
+class Gaps(Case):
+    """Zoë has handed in both exercises, and Bo only the second."""
 
-    def test_an_excuse_stays_and_another_word_is_reported(self) -> None:
-        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008")}))
-        self.write("r.csv", f"{CANVAS},{TITLES[0]} (51)\nZoë,41,007,zoe,A,EX\nBo,42,008,bo,A,B+")
-        self.assertEqual(self.grade("e01", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")["not_uploaded"], 1)
-        self.assertEqual([row[5] for row in self.table()[2:]], ["EX", "1"])
-        self.assertRegex(self.said, r"not a number .* 008 \(B\+\).\n.*keeps “EX” .* 007")
+    def setUp(self) -> None:
+        super().setUp()
+        for name, contents in (("a", work("007")), ("b", work("007", 1)), ("c", work("008", 1))):
+            self.write(f"in/{name}.json", contents)
+
+    def run_both(self, *options: str, code: int = 0) -> None:
+        self.run_grade("e01", "in", "--exercise", "e02", *options, code=code)
+
+    def test_each_exercise_gets_a_file_for_moodle(self) -> None:
+        self.run_both("--moodle", "up.csv")
+        self.assertTrue(self.said.endswith("Import each of them: up.csv, up-2.csv\n"), self.said)
+        self.assertEqual([[[row[0], *row[3:]] for row in table] for table in self.uploads()],
+                         [[["ID number", TITLES[0]], ["007", "1"]],
+                          [["ID number", TITLES[1]], ["007", "1"], ["008", "1"]]])
+
+    def test_canvas_gets_no_cell_from_the_roster(self) -> None:
+        # Bo's grade may have changed in Canvas since the roster was downloaded.
+        gradebook = (f"{CANVAS},{TITLES[0]} (51),{TITLES[1]} (52)\nPoints Possible,,,,,2,2\n"
+                     "Zoë,41,007,zoe,A,,\nBo,42,008,bo,A,")
+        for roster in (gradebook + "2.00,", gradebook + ",", "007\n008"):
+            self.run_both("--roster", self.write("r.csv", roster), "--canvas", "up.csv", "--force")
+            self.assertEqual([[row[2] for row in table[2:]] for table in self.uploads()], [["007"], ["007", "008"]])
+
+    def test_exercises_without_gaps_share_one_file(self) -> None:
+        self.write("in/d.json", work("008", is_solved=False))
+        self.run_both("--moodle", "up.csv")
+        self.assertEqual([row[3:] for row in self.table()], [TITLES, ["1", "1"], ["0", "1"]])
+        self.assertFalse((self.folder / "up-2.csv").exists())
+
+    def test_exercises_of_one_title_stay_apart(self) -> None:
+        for week in (1, 2):
+            exercise = json.loads(next(EXERCISES.glob(f"e0{week}*.json")).read_bytes())
+            self.write(f"course/week{week}.json", json.dumps({**exercise, "title": "Homework"}))
+        self.run_grade("course", "in", "--canvas", "up.csv")
+        self.assertEqual([table[0][5:] for table in self.uploads()], [["Homework"], ["Homework #2"]])
+
+    def test_a_further_file_is_protected_like_the_first(self) -> None:
+        self.run_both("--moodle", "up.csv", "--csv", "up-2.csv", "--force", code=2)
+        self.write("up-2.csv", "Chalk,3\n")
+        self.run_both("--moodle", "up.csv", code=2)
+        self.assertEqual(self.table("up-2.csv"), [["Chalk", "3"]])
+        self.assertFalse((self.folder / "up.csv").exists())
+        for _ in range(2):
+            self.run_both("--moodle", "in/up.csv")
+            self.assertNotIn("Not graded", self.said)
+
+    def test_standard_output_takes_only_one_file(self) -> None:
+        self.run_both("--moodle", "-", code=2)
+        self.assertIn("choose one exercise with --only", self.said)
+        self.assertEqual([each.name for each in self.folder.iterdir()], ["in"])
+        self.run_both("--moodle", "-", "--only", "2")
+
+
+class CanvasPoints(Case):
+    def upload(self, *rosters: str, points: str = "1,1") -> list[str]:
+        """The assignment's points and Zoë's grade, if any. She has reached the goal, and answered nothing."""
+        options = [word for i, text in enumerate(rosters) for word in ("--roster", self.write(f"{i}.csv", text))]
+        self.report = self.grade("e01", self.write("a.json", work("007")), "--points", points, *options,
+                                 "--canvas", "up.csv", "--force")
+        return [cell for row in self.table()[1:] for cell in row[5:]]
+
+    @staticmethod
+    def gradebook(possible: str | None, grade: str = "", separator: str = ",") -> str:
+        points = [] if possible is None else [["    Points Possible", "", "", "", "", possible]]
+        return as_csv([[*CANVAS.split(","), f"{TITLES[0]} (51)"], *points, ["Zoë", 41, "007", "zoe", "A", grade]],
+                      separator)
+
+    def test_points_are_scaled_to_the_assignment(self) -> None:
+        self.assertEqual(self.upload(self.gradebook("100.00", "95.00"), points="2,0"), ["100", "100"])
+        for possible, points, expected in (("100.00", "1,1", ["100", "50"]), ("10.00", "8,2", ["10", "8"]),
+                                           ("1.00", "8,2", ["1", "0.8"]), ("10.00", "2,1", ["10", "6.67"]),
+                                           ("7,50", "1,1", ["7.5", "3.75"]), ("1,000.00", "1,1", ["1000", "500"]),
+                                           ("1.000,00", "1,1", ["1000", "500"]), ("10.00", "0,0", ["10", "0"])):
+            for separator in ",;":
+                self.assertEqual(self.upload(self.gradebook(possible, "", separator), points=points), expected)
+
+    def test_extra_credit_is_not_scaled(self) -> None:
+        for possible in ("0.00", ""):
+            self.assertEqual(self.upload(self.gradebook(possible), points="3,1"), ["0", "3"])
+
+    def test_canvas_gets_a_percentage_if_its_points_are_unknown(self) -> None:
+        for rosters in ([], ["007"], [f"{CANVAS}\nZoë,41,007,zoe,A"], [self.gradebook(None)],
+                        [self.gradebook("10"), self.gradebook("100")]):
+            self.assertEqual(self.upload(*rosters, points="3,1"), ["4", "75%"], rosters)
+        self.assertEqual(self.upload("007", self.gradebook("10.00"), self.gradebook("10,00")), ["10", "5"])
+
+    def test_a_higher_grade_or_a_word_stays(self) -> None:
+        for possible, grade in (("100", "95.00"), ("100", "50,01"), ("2000", "1,500.00"), ("100", "EX"), ("100", "B+"),
+                                (None, "1")):
+            self.assertEqual(self.upload(self.gradebook(possible, grade)), [], grade)
+            self.assertIn(f"Zoë (007) keeps the grade “{grade}” in Canvas", self.said)
+            self.assertEqual(self.report["not_uploaded"], 1)
+        self.assertEqual(self.upload(self.gradebook("100", "95"), points="0,1"), [])
+        self.assertIn("keeps the grade “95”", self.said)
+        # An earlier upload of the same file is no higher grade, although Canvas has rounded it.
+        self.assertEqual(self.upload(self.gradebook("10.00", "6.67"), points="2,1"), ["10", "6.67"])
+
+
+class Uploads(Case):
+    def test_a_file_for_another_exercise_gives_no_zero(self) -> None:
+        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008", 1)}))
+        self.run_grade("e01", "all.zip", "--roster", self.write("r.csv", "007\n008"), "--moodle", "up.csv")
+        self.assertEqual(self.table()[1:], [["007", "", "", "1"]])
 
     def test_the_reason_for_missing_points_comes_first(self) -> None:
         self.write("r.csv", f"{CANVAS},{TITLES[0]} (51)\nZoë,41,007,zoe,A,EX\nBo,42,008,bo,A,")
         for typed in ("007", "008"):
             self.write("all.zip", zipped({"zoe_41_900_a.json": work(typed)}))
             self.run_grade("e01", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")
-            self.assertIn("are not in the upload. The roster has “EX” (excused) for Zoë (007)", self.said)
+            self.assertIn("are not in the upload. Zoë (007) keeps the grade “EX”", self.said)
         self.assertIn("it has the ID of Bo", self.said)
 
     def test_a_roster_without_its_leading_zeros_is_reported(self) -> None:
@@ -656,14 +756,14 @@ class GeneratedClasses(Case):
         option = "--canvas" if platform == "canvas" else "--moodle"
         report = self.grade("e01", *self.hand_in(chance, platform, people), "--exercise", "e02", "--points", "1,0",
                             "--roster", self.roster(chance, platform, people), option, "up.csv")
-        header, *rows = self.table()
-        uploaded = {(row[2], TITLES.index(title)): cell for row in rows if row[0] != "Points Possible"
+        # Canvas gets percentages here, because the roster has no assignments.
+        uploaded = {(row[2], TITLES.index(title)): {"100%": "1", "0%": "0"}[cell] if platform == "canvas" else cell
+                    for header, *rows in self.uploads() for row in rows if row[0] != "Points Possible"
                     for title, cell in zip(header, row) if title in TITLES}
         warnings = {path: next(row for row in report["submissions"] if row["file"].startswith(path))["warning"]
                     for person in people for path, _, _ in person.files}
         self.assertEqual(len(report["submissions"]), len(warnings))
         self.assertEqual(report["not_uploaded"], self.said.count("are not in the upload"))
-        self.assertEqual("" in uploaded.values(), "will erase" in self.said)
         names = Counter((each.first, each.last) for each in people)
         seen: Counter[str] = Counter()
         for person in people:
