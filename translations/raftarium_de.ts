@@ -467,8 +467,8 @@
         <translation>%1 antwortet wieder.</translation>
     </message>
     <message>
-        <source>%1 knows this node with another file. This node recovers, and has no vote until then.</source>
-        <translation>%1 kennt diesen Knoten mit einer anderen Datei. Dieser Knoten wird wiederhergestellt und hat bis dahin keine Stimme.</translation>
+        <source>%1 knows this node with another file, or with none. This node recovers, and has no vote until then.</source>
+        <translation>%1 kennt diesen Knoten mit einer anderen Datei oder mit keiner. Dieser Knoten wird wiederhergestellt und hat bis dahin keine Stimme.</translation>
     </message>
     <message>
         <source>%1 knows a later state of this node, so its file is an older copy. This node recovers, and has no vote until then.</source>
@@ -477,10 +477,6 @@
     <message>
         <source>This node has caught up and is no longer recovering.</source>
         <translation>Dieser Knoten hat aufgeholt und ist wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>The state machine or a callback has blocked this node for more than %1 ms. The other members now treat it as down.</source>
-        <translation>Die Zustandsmaschine oder ein Callback blockiert diesen Knoten seit mehr als %1 ms. Die anderen Mitglieder behandeln ihn jetzt als ausgefallen.</translation>
     </message>
     <message>
         <source>This node is no longer blocked.</source>
@@ -543,10 +539,6 @@
         <translation>forceRecovery wird ignoriert, weil der Cluster einen Leader hat.</translation>
     </message>
     <message>
-        <source>The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.</source>
-        <translation>Die Zustandsmaschine oder ein Callback brauchte %1 ms für einen Schritt. Anfragen können in dieser Zeit ablaufen.</translation>
-    </message>
-    <message>
         <source>This node&apos;s disk has finished no write for %1 ms. Until it does, the node cannot vote or acknowledge entries. Check the disk.</source>
         <translation>Die Festplatte dieses Knotens hat seit %1 ms keinen Schreibvorgang abgeschlossen. Bis dahin kann der Knoten weder abstimmen noch Einträge bestätigen. Prüfen Sie die Festplatte.</translation>
     </message>
@@ -557,10 +549,6 @@
     <message>
         <source>This node hands the leadership to %1, because its disk does not answer.</source>
         <translation>Dieser Knoten übergibt die Führung an %1, weil seine Festplatte nicht antwortet.</translation>
-    </message>
-    <message>
-        <source>This node hands the leadership to %1, because its state machine or a callback is too slow.</source>
-        <translation>Dieser Knoten übergibt die Führung an %1, weil seine Zustandsmaschine oder ein Callback zu langsam ist.</translation>
     </message>
     <message>
         <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
@@ -593,14 +581,6 @@
     <message>
         <source>The node has no file to back up.</source>
         <translation>Der Knoten hat keine Datei, die gesichert werden könnte.</translation>
-    </message>
-    <message>
-        <source>A backup cannot be made from a callback, because it waits for the node.</source>
-        <translation>Eine Sicherung ist aus einem Callback nicht möglich, weil sie auf den Knoten wartet.</translation>
-    </message>
-    <message>
-        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or stop the node and copy its files.</source>
-        <translation>Es wurde keine Sicherung erstellt, weil dieser Knoten nicht bestätigen kann, dass er die neuesten Schreibvorgänge hat (%1). Versuchen Sie es erneut, oder beenden Sie den Knoten und kopieren Sie seine Dateien.</translation>
     </message>
     <message>
         <source>Keep the old files in a safe place until the node has recovered.</source>
@@ -655,10 +635,6 @@
         <translation>forceRecovery wird abgelehnt, weil %1 läuft und ein neueres Log hat. Starten Sie alle Mitglieder, die ihre Dateien noch haben. Wenn der Cluster dann keinen Leader findet, beenden Sie alle Knoten und stellen Sie aus der Datei von %1 einen neuen Cluster her, oder aus der Datei dieses Knotens, wenn Sie die neueren Schreibvorgänge aufgeben wollen.</translation>
     </message>
     <message>
-        <source>A request has waited %1 ms for the state machine or a callback. Requests can time out meanwhile.</source>
-        <translation>Eine Anfrage hat %1 ms auf die Zustandsmaschine oder einen Callback gewartet. Währenddessen können Anfragen ihr Zeitlimit überschreiten.</translation>
-    </message>
-    <message>
         <source>To go on with this node&apos;s data, stop all nodes, and restore a new cluster from this node&apos;s file.</source>
         <translation>Um mit den Daten dieses Knotens weiterzuarbeiten, beenden Sie alle Knoten und stellen Sie aus der Datei dieses Knotens einen neuen Cluster her.</translation>
     </message>
@@ -685,10 +661,6 @@
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>Auch später hinzugefügte Mitglieder können neuere Schreibvorgänge haben, und dieser Knoten kennt sie möglicherweise nicht.</translation>
-    </message>
-    <message>
-        <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
-        <translation>Starten Sie diesen Knoten von jetzt an mit der Option joins. Er ist der einzige Gründer und würde einen leeren Cluster gründen, wenn er seine Datei verlöre.</translation>
     </message>
     <message>
         <source>forceRecovery is refused, because this node is not a member of its cluster. If no member has a file left, restore a new cluster from this node&apos;s file.</source>
@@ -785,6 +757,62 @@
     <message>
         <source>Without the option key, a node needs a private file for the user&apos;s key. %1 You can also give all members the same key.</source>
         <translation>Ohne die Option key braucht ein Knoten eine private Datei für den Schlüssel des Benutzers. %1 Sie können auch allen Mitgliedern denselben key geben.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the user %2. Run the node as that user, or with your own home folder.</source>
+        <translation>%1 gehört dem Benutzer %2. Starten Sie den Knoten als dieser Benutzer oder mit Ihrem eigenen Benutzerordner.</translation>
+    </message>
+    <message>
+        <source>This node has no data, and founds a cluster only when all founders have said that they are new. It waits for %1. A founder with lostFile, or the option joins, is not new.</source>
+        <translation>Dieser Knoten hat keine Daten und gründet erst dann einen Cluster, wenn sich alle Gründungsmitglieder als neu gemeldet haben. Er wartet auf %1. Wer lostFile oder die Option joins hat, gilt nicht als neu.</translation>
+    </message>
+    <message>
+        <source>Founded the new cluster %1 in %2.</source>
+        <translation>Neuer Cluster %1 in %2 gegründet.</translation>
+    </message>
+    <message>
+        <source>One step has blocked this node for more than %1 ms. The other members may now treat it as down.</source>
+        <translation>Ein Schritt blockiert diesen Knoten seit mehr als %1 ms. Die anderen Mitglieder können ihn jetzt für ausgefallen halten.</translation>
+    </message>
+    <message>
+        <source>This node took %1 ms for one step. Requests can time out meanwhile.</source>
+        <translation>Dieser Knoten brauchte %1 ms für einen Schritt. Währenddessen können Anfragen ihr Zeitlimit überschreiten.</translation>
+    </message>
+    <message>
+        <source>A request has waited %1 ms for this node&apos;s steps. Requests can time out meanwhile.</source>
+        <translation>Eine Anfrage hat %1 ms auf die Schritte dieses Knotens gewartet. Währenddessen können Anfragen ihr Zeitlimit überschreiten.</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because it is too slow.</source>
+        <translation>Dieser Knoten übergibt die Führung an %1, weil er zu langsam ist.</translation>
+    </message>
+    <message>
+        <source>A callback or a subscriber has thrown an exception: %1</source>
+        <translation>Ein Callback oder ein Abonnent hat eine Ausnahme geworfen: %1</translation>
+    </message>
+    <message>
+        <source>An exception has ended a step of this node or its state machine: %1</source>
+        <translation>Eine Ausnahme hat einen Schritt dieses Knotens oder seiner Zustandsmaschine abgebrochen: %1</translation>
+    </message>
+    <message>
+        <source>The node takes no more writes. Do not end its program yet: backUp() can still save what it holds.</source>
+        <translation>Der Knoten nimmt keine Schreibvorgänge mehr an. Beenden Sie sein Programm noch nicht: backUp() kann seine Daten noch retten.</translation>
+    </message>
+    <message>
+        <source>Start this node with the option joins. It is the only founder of a cluster that has grown, so it would found an empty cluster if it lost its file.</source>
+        <translation>Starten Sie diesen Knoten mit der Option joins. Er ist das einzige Gründungsmitglied eines gewachsenen Clusters und würde einen leeren Cluster gründen, wenn er seine Datei verlöre.</translation>
+    </message>
+    <message>
+        <source>The key must have at least 16 bytes, and should be random.</source>
+        <translation>Der Schlüssel muss mindestens 16 Bytes lang sein und sollte zufällig sein.</translation>
+    </message>
+    <message>
+        <source>The state machine cannot make a backup, because that waits for the node.</source>
+        <translation>Die Zustandsmaschine kann keine Sicherung anlegen, weil diese auf den Knoten wartet.</translation>
+    </message>
+    <message>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or back up another member.</source>
+        <translation>Es wurde keine Sicherung angelegt, weil dieser Knoten nicht bestätigen kann, dass er die neuesten Schreibvorgänge hat (%1). Versuchen Sie es erneut, oder sichern Sie ein anderes Mitglied.</translation>
     </message>
 </context>
 <context>
@@ -15830,10 +15858,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Ein anderes Programm schreibt in %1. Schließen Sie es und starten Sie den Knoten neu. Nur lesende Programme stören nicht.</translation>
     </message>
     <message>
-        <source>%1 cannot be used: %2. Check the file system and restart the node. No acknowledged write was lost.</source>
-        <translation>%1 ist nicht nutzbar: %2. Prüfen Sie das Dateisystem und starten Sie den Knoten neu. Bestätigte Daten gingen nicht verloren.</translation>
-    </message>
-    <message>
         <source>%1 is already open in another program.</source>
         <translation>%1 ist schon in einem anderen Programm geöffnet.</translation>
     </message>
@@ -15948,6 +15972,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 may lack its newest writes, because %2 or %3 is missing or damaged. If you have those files, put them there. To restore without them, add the option lostFile.</source>
         <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 oder %3 fehlt oder beschädigt ist. Wenn Sie diese Dateien haben, legen Sie sie dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, moved or replaced while the node ran, so a restart may not find the node&apos;s entries.</source>
+        <translation>%1 wurde gelöscht, verschoben oder ersetzt, während der Knoten lief. Ein Neustart findet seine Einträge daher vielleicht nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 was not closed, and a hard link gives it another name, under which a node may have it open. Nothing was changed. Keep only the name that the node has used last.</source>
+        <translation>%1 wurde nicht geschlossen und hat durch einen harten Link einen weiteren Namen, unter dem ein Knoten die Datei geöffnet haben kann. Es wurde nichts geändert. Behalten Sie nur den Namen, den der Knoten zuletzt verwendet hat.</translation>
+    </message>
+    <message>
+        <source>a database needs this name for a file of its own</source>
+        <translation>eine Datenbank braucht diesen Namen für eine eigene Datei</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used: %2. Check the file system and restart the node.</source>
+        <translation>%1 ist nicht nutzbar: %2. Prüfen Sie das Dateisystem und starten Sie den Knoten neu.</translation>
     </message>
 </context>
 <context>

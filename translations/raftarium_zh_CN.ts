@@ -467,8 +467,8 @@
         <translation>%1 恢复了响应。</translation>
     </message>
     <message>
-        <source>%1 knows this node with another file. This node recovers, and has no vote until then.</source>
-        <translation>%1 记录的本节点文件与现在的不同。本节点开始恢复，完成前没有投票权。</translation>
+        <source>%1 knows this node with another file, or with none. This node recovers, and has no vote until then.</source>
+        <translation>%1 记录的本节点文件是另一个，或者没有记录。本节点开始恢复，在此之前没有投票权。</translation>
     </message>
     <message>
         <source>%1 knows a later state of this node, so its file is an older copy. This node recovers, and has no vote until then.</source>
@@ -477,10 +477,6 @@
     <message>
         <source>This node has caught up and is no longer recovering.</source>
         <translation>本节点已追上日志，恢复完成。</translation>
-    </message>
-    <message>
-        <source>The state machine or a callback has blocked this node for more than %1 ms. The other members now treat it as down.</source>
-        <translation>状态机或回调已阻塞本节点超过 %1 ms。其他成员现在将其视为宕机。</translation>
     </message>
     <message>
         <source>This node is no longer blocked.</source>
@@ -543,10 +539,6 @@
         <translation>集群已有领导者，因此忽略 forceRecovery。</translation>
     </message>
     <message>
-        <source>The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.</source>
-        <translation>状态机或回调的一步耗时 %1 ms。在此期间请求可能超时。</translation>
-    </message>
-    <message>
         <source>This node&apos;s disk has finished no write for %1 ms. Until it does, the node cannot vote or acknowledge entries. Check the disk.</source>
         <translation>本节点的磁盘已有 %1 ms 未完成任何写入。写入完成前，本节点无法投票，也无法确认条目。请检查磁盘。</translation>
     </message>
@@ -557,10 +549,6 @@
     <message>
         <source>This node hands the leadership to %1, because its disk does not answer.</source>
         <translation>本节点的磁盘没有响应，因此将领导权转移给 %1。</translation>
-    </message>
-    <message>
-        <source>This node hands the leadership to %1, because its state machine or a callback is too slow.</source>
-        <translation>本节点的状态机或回调太慢，因此将领导权转移给 %1。</translation>
     </message>
     <message>
         <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
@@ -593,14 +581,6 @@
     <message>
         <source>The node has no file to back up.</source>
         <translation>该节点没有可备份的文件。</translation>
-    </message>
-    <message>
-        <source>A backup cannot be made from a callback, because it waits for the node.</source>
-        <translation>不能在回调中备份，因为备份需要等待节点。</translation>
-    </message>
-    <message>
-        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or stop the node and copy its files.</source>
-        <translation>未生成备份，因为本节点无法确认自己已有最新的写入（%1）。请重试，或停止节点后复制它的文件。</translation>
     </message>
     <message>
         <source>Keep the old files in a safe place until the node has recovered.</source>
@@ -655,10 +635,6 @@
         <translation>forceRecovery 被拒绝，因为 %1 正在运行且日志更新。请启动所有仍有文件的成员。如果集群仍选不出领导者，请停止所有节点，并从 %1 的文件还原出一个新集群；若愿意放弃较新的写入，也可以用本节点的文件。</translation>
     </message>
     <message>
-        <source>A request has waited %1 ms for the state machine or a callback. Requests can time out meanwhile.</source>
-        <translation>有请求等待状态机或回调达 %1 ms。在此期间请求可能超时。</translation>
-    </message>
-    <message>
         <source>To go on with this node&apos;s data, stop all nodes, and restore a new cluster from this node&apos;s file.</source>
         <translation>若要沿用本节点的数据，请停止所有节点，并从本节点的文件还原出一个新集群。</translation>
     </message>
@@ -685,10 +661,6 @@
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>后来添加的成员也可能持有更新的写入，而本节点未必知道它们。</translation>
-    </message>
-    <message>
-        <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
-        <translation>从现在起请用 joins 选项启动本节点。它是唯一的初始成员，一旦丢失文件就会创建一个空集群。</translation>
     </message>
     <message>
         <source>forceRecovery is refused, because this node is not a member of its cluster. If no member has a file left, restore a new cluster from this node&apos;s file.</source>
@@ -785,6 +757,62 @@
     <message>
         <source>Without the option key, a node needs a private file for the user&apos;s key. %1 You can also give all members the same key.</source>
         <translation>未设置 key 选项时，节点需要一个私有文件来保存用户的密钥。%1 也可以为所有成员设置相同的 key。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the user %2. Run the node as that user, or with your own home folder.</source>
+        <translation>%1 属于用户 %2。请以该用户身份运行节点，或使用你自己的主目录。</translation>
+    </message>
+    <message>
+        <source>This node has no data, and founds a cluster only when all founders have said that they are new. It waits for %1. A founder with lostFile, or the option joins, is not new.</source>
+        <translation>本节点没有数据，只有在所有初始成员都表明自己是新节点后才会创建集群。它正在等待 %1。带有 lostFile 或 joins 选项的初始成员不算新节点。</translation>
+    </message>
+    <message>
+        <source>Founded the new cluster %1 in %2.</source>
+        <translation>已在 %2 创建新集群 %1。</translation>
+    </message>
+    <message>
+        <source>One step has blocked this node for more than %1 ms. The other members may now treat it as down.</source>
+        <translation>某一步已阻塞本节点超过 %1 ms。其他成员现在可能将其视为宕机。</translation>
+    </message>
+    <message>
+        <source>This node took %1 ms for one step. Requests can time out meanwhile.</source>
+        <translation>本节点的一步耗时 %1 ms。在此期间请求可能超时。</translation>
+    </message>
+    <message>
+        <source>A request has waited %1 ms for this node&apos;s steps. Requests can time out meanwhile.</source>
+        <translation>有请求等待本节点处理达 %1 ms。在此期间请求可能超时。</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because it is too slow.</source>
+        <translation>本节点太慢，因此将领导权转移给 %1。</translation>
+    </message>
+    <message>
+        <source>A callback or a subscriber has thrown an exception: %1</source>
+        <translation>某个回调或订阅者抛出了异常：%1</translation>
+    </message>
+    <message>
+        <source>An exception has ended a step of this node or its state machine: %1</source>
+        <translation>异常中止了本节点或其状态机的一步：%1</translation>
+    </message>
+    <message>
+        <source>The node takes no more writes. Do not end its program yet: backUp() can still save what it holds.</source>
+        <translation>节点不再接受写入。请先不要结束它的程序：backUp() 仍可保存它持有的数据。</translation>
+    </message>
+    <message>
+        <source>Start this node with the option joins. It is the only founder of a cluster that has grown, so it would found an empty cluster if it lost its file.</source>
+        <translation>请用 joins 选项启动本节点。它是一个已扩容集群的唯一初始成员，一旦丢失文件就会创建一个空集群。</translation>
+    </message>
+    <message>
+        <source>The key must have at least 16 bytes, and should be random.</source>
+        <translation>密钥至少需要 16 字节，并且应当是随机的。</translation>
+    </message>
+    <message>
+        <source>The state machine cannot make a backup, because that waits for the node.</source>
+        <translation>不能在状态机中备份，因为备份需要等待节点。</translation>
+    </message>
+    <message>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or back up another member.</source>
+        <translation>未能备份，因为本节点无法确认自己拥有最新的写入（%1）。请重试，或备份另一个成员。</translation>
     </message>
 </context>
 <context>
@@ -15795,10 +15823,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>另一个程序正在写入 %1。请关闭该程序后重启节点。只读取该文件的程序没有影响。</translation>
     </message>
     <message>
-        <source>%1 cannot be used: %2. Check the file system and restart the node. No acknowledged write was lost.</source>
-        <translation>无法使用 %1：%2。请检查文件系统后重启节点。已确认的写入均未丢失。</translation>
-    </message>
-    <message>
         <source>%1 is already open in another program.</source>
         <translation>%1 已在另一个程序中打开。</translation>
     </message>
@@ -15913,6 +15937,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 may lack its newest writes, because %2 or %3 is missing or damaged. If you have those files, put them there. To restore without them, add the option lostFile.</source>
         <translation>%1 可能缺少最新的写入，因为 %2 或 %3 缺失或已损坏。如果还有这些文件，请把它们放回原处。若要在没有它们的情况下还原，请加上选项 lostFile。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, moved or replaced while the node ran, so a restart may not find the node&apos;s entries.</source>
+        <translation>%1 在节点运行期间被删除、移动或替换，因此重启后可能找不到节点的条目。</translation>
+    </message>
+    <message>
+        <source>%1 was not closed, and a hard link gives it another name, under which a node may have it open. Nothing was changed. Keep only the name that the node has used last.</source>
+        <translation>%1 未被关闭，并且通过硬链接还有另一个名字，可能有节点正以该名字打开它。未做任何更改。请只保留节点最近使用的那个名字。</translation>
+    </message>
+    <message>
+        <source>a database needs this name for a file of its own</source>
+        <translation>数据库需要把这个名字用于它自己的文件</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used: %2. Check the file system and restart the node.</source>
+        <translation>无法使用 %1：%2。请检查文件系统后重启节点。</translation>
     </message>
 </context>
 <context>

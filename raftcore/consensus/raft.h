@@ -233,6 +233,10 @@ public:
     void discardLog(Time now, const NodeId& source, Effects& out);
     // For a host whose snapshots grow with the log: none is due before this much was applied since the last one.
     void setBytesBetweenSnapshots(std::uint64_t bytes) { m_bytesBetweenSnapshots = bytes; }
+    // For a host whose users can give up entries. The next compaction drops those up to `upTo`, and no follower that
+    // begins to catch up gets them. The newest snapshot is free of those up to `inSnapshot`.
+    void setTrim(Index upTo, Index inSnapshot) { m_trim = {upTo, inSnapshot}; }
+    std::optional<MakeSnapshot> nextSnapshot() const; // of all that is applied; none if the newest one has that
     // Takes other data for the newest snapshot. The log is not compacted until that is on the disk.
     void amendSnapshot(SnapshotPtr snapshot);
     // Is asked about each snapshot that has arrived whole. If it says no, this node keeps its log, and stays behind
@@ -443,6 +447,8 @@ private:
     bool isTooMuchToKeep(Index after) const;
     const Placed& configurationAsOf(Index index) const;
     bool sendSnapshot(Step& step, Progress& progress); // false when the log serves it
+    bool hasTrimmedSnapshotFor(Step& step, Progress& progress);
+    void probeAfter(Progress& progress, Index index) const;
     bool sendsBulk() const { return m_options.maxBulkBytes > 0; }
     std::uint64_t chunkBytes() const;
     bool isAnswering(const Step& step, const Progress& progress) const;
@@ -543,6 +549,9 @@ private:
     std::optional<Why> m_snapshotAsked; // why MakeSnapshot was asked, until it is answered
     std::uint64_t m_bytesApplied = 0; // since the last snapshot
     std::uint64_t m_bytesBetweenSnapshots = 0;
+    struct {
+        Index upTo, inSnapshot;
+    } m_trim;
     std::uint64_t m_bytesAppended = 0; // in this incarnation
     struct Partial { // a snapshot that arrives in chunks, in any order
         InstallSnapshot head;       // of the newest one, without its data

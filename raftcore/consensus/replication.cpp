@@ -216,7 +216,10 @@ void Raft::entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted
     std::erase_if(std::get<Leader>(m_role).successors,
                   [&](const auto& each) { return each.first == from && reply.matchIndex > each.second; });
     // A follower that holds what the log begins behind needs no snapshot any more, even if the answer to it was lost.
-    const bool isPastSnapshot = progress->state == ProgressState::Snapshot && progress->match >= m_log.baseIndex();
+    const bool isPastSnapshot = progress->state == ProgressState::Snapshot && progress->match >= m_log.baseIndex()
+        && progress->match >= progress->awaitedTrim;
+    if (progress->match >= progress->awaitedTrim)
+        progress->awaitedTrim = Index();
     if (isPastSnapshot) {
         progress->transfer.reset();
         keepEntriesFor(*progress);

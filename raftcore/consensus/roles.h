@@ -88,6 +88,7 @@ struct Progress {
     std::uint64_t leavingSince = 0; // the round in which its removal was found committed; 0 = not yet
     std::optional<SnapshotTransfer> transfer; // Snapshot
     std::optional<KeptEntries> kept;
+    Index awaitedTrim;           // It needs a snapshot without the entries up to here; see Raft::setTrim().
     std::optional<Time> heardAt; // of its latest answer
     Index sentUpTo;              // without pipelining: the last entry sent since the last rejection
     Time advancedAt{};           // when it last reported more entries, or more of a snapshot

@@ -21,16 +21,24 @@ bool contradicts(const InstallSnapshot& chunk, const Log& log)
 // ---------------------------------------------------------------- taking one, §7
 
 // Of what is applied now, with the configuration as of that index: a later one is not part of that state.
-void Raft::takeSnapshot(Step& step, Why why)
+std::optional<MakeSnapshot> Raft::nextSnapshot() const
 {
     const Index before = m_snapshot ? m_snapshot->index : Index();
     const std::optional<Term> term = m_log.termAt(m_lastApplied);
-    if (m_snapshotAsked || m_lastApplied <= before || !term)
-        return;
+    if (m_lastApplied <= before || !term)
+        return std::nullopt;
     const Placed& placed = configurationAsOf(m_lastApplied);
+    return MakeSnapshot{m_lastApplied, *term, placed.configuration, placed.index, why::Asked{}};
+}
+
+void Raft::takeSnapshot(Step& step, Why why)
+{
+    std::optional<MakeSnapshot> make = m_snapshotAsked ? std::nullopt : nextSnapshot();
+    if (!make)
+        return;
     m_bytesApplied = 0;
-    m_snapshotAsked = why;
-    step.out.emplace_back(MakeSnapshot{m_lastApplied, *term, placed.configuration, placed.index, std::move(why)});
+    m_snapshotAsked = make->why = std::move(why);
+    step.out.emplace_back(std::move(*make));
 }
 
 // A new one waits until the one before is on the disk, so that a slow disk does not fill the memory.
@@ -103,7 +111,7 @@ void Raft::compact(Step& step)
 Index Raft::compactableUpTo() const
 {
     const std::uint64_t end = m_snapshot->index.value();
-    Index upTo(end - std::min(end, m_options.keptEntries));
+    Index upTo = std::clamp(m_trim.upTo, Index(end - std::min(end, m_options.keptEntries)), Index(end));
     if (const auto* leader = std::get_if<Leader>(&m_role)) {
         for (const Progress& progress : leader->progress) {
             if (progress.transfer)
@@ -136,6 +144,13 @@ void Raft::limitKeptEntries(Step& step, Progress& progress)
 {
     if (progress.kept && !isAnswering(step, progress))
         progress.kept.reset();
+    // What was meant for a follower that has gone silent may hold entries that are trimmed before it returns.
+    const bool isUnderWay = progress.transfer && progress.transfer->received > 0 && isAnswering(step, progress);
+    if (!m_trim.upTo.isZero() && !isUnderWay && !progress.answeredSince(step.now - m_options.electionTimeoutMax)) {
+        progress.awaitedTrim = Index();
+        if (progress.transfer)
+            probeAfter(progress, progress.transfer->snapshot->index);
+    }
     if (progress.transfer) {
         if (!m_options.has(OldBehavior::BlockingRecovery) && isTooMuchToKeep(progress.transfer->snapshot->index)) {
             progress.next = progress.match.next();
@@ -163,11 +178,37 @@ bool Raft::isTooMuchToKeep(Index after) const
 // A follower that needs an entry which is no longer in the log gets the snapshot. False when the log serves it.
 bool Raft::sendSnapshot(Step& step, Progress& progress)
 {
-    if (progress.next > m_log.baseIndex())
+    const Index gone = progress.kept ? m_log.baseIndex() : std::max(m_log.baseIndex(), m_trim.upTo);
+    if (progress.next > gone)
         return false;
-    if (m_snapshot) // without one, which only a broken rule can bring about, nothing helps the follower
+    if (!m_trim.upTo.isZero() && !hasTrimmedSnapshotFor(step, progress))
+        probeAfter(progress, gone);
+    else if (m_snapshot) // without one, which only a broken rule can bring about, nothing helps the follower
         beginTransfer(step, progress);
     return true;
+}
+
+// Only a follower that answers is worth a new snapshot. It does not wait for later trims, which may never stop coming.
+bool Raft::hasTrimmedSnapshotFor(Step& step, Progress& progress)
+{
+    if (!progress.answeredSince(step.now - m_options.electionTimeoutMin))
+        return false;
+    if (progress.awaitedTrim.isZero())
+        progress.awaitedTrim = m_trim.upTo;
+    if (m_trim.inSnapshot < progress.awaitedTrim)
+        takeSnapshot(step, why::Asked{});
+    return m_trim.inSnapshot >= progress.awaitedTrim;
+}
+
+// The follower gets only heartbeats. It rejects them, and so asks for a snapshot again.
+void Raft::probeAfter(Progress& progress, Index index) const
+{
+    progress.state = ProgressState::Probe;
+    progress.next = std::max(index, m_log.baseIndex()).next();
+    progress.probeSent = true;
+    progress.transfer.reset();
+    progress.inflight.clear();
+    progress.inflightBytes = 0;
 }
 
 void Raft::beginTransfer(Step& step, Progress& progress)

@@ -10,8 +10,8 @@ raftarium_library(raftcore_node
     followers/forwardedrequests.cpp followers/forwardhistory.cpp followers/recentbatches.cpp followers/turns.cpp
   SOURCES
     raftnode.cpp
-    embedded/embeddednode.cpp embedded/embeddednodehost.cpp embedded/noderecorder.cpp embedded/readerthreads.cpp
-    embedded/subscriptions.cpp embedded/udpnode.cpp embedded/userkey.cpp
+    embedded/embeddednode.cpp embedded/embeddednodefile.cpp embedded/embeddednodehost.cpp embedded/feed.cpp
+    embedded/noderecorder.cpp embedded/subscriptions.cpp embedded/udpnode.cpp embedded/userkey.cpp
     operations/administrator.cpp operations/administratorleading.cpp operations/adminorder.cpp operations/health.cpp
     operations/machinechoice.cpp operations/newcluster.cpp operations/operatorlog.cpp
     peers/addressbook.cpp peers/fragments.cpp peers/keepalive.cpp peers/loghistory.cpp peers/marks.cpp peers/peers.cpp

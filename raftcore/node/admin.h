@@ -29,6 +29,15 @@ using AdminRequest = std::variant<AddMember, RemoveMember, TransferLeader>;
 
 } // namespace client
 
+struct CancelChanges { }; // not in client::AdminRequest, because programs visit that variant
+struct Barrier { }; // changes nothing; accepted when this node's disk holds all that was committed before it
+struct Trim {
+    Index upTo;
+};
+using AdminOrder = std::variant<client::AddMember, client::RemoveMember, client::TransferLeader,
+                                CancelChanges, Barrier, Trim>;
+AdminOrder toAdminOrder(const client::AdminRequest& request);
+
 // One node's own view. A node that is cut off may not have heard of a newer leader.
 struct NodeStatus {
     struct Member {
@@ -53,7 +62,7 @@ struct NodeStatus {
     Term lastTerm{};           // of its log
     Index appliedIndex{};
     std::map<NodeId, Follower> followers{}; // of a leader: the other members
-    // The state machine or a callback has held the node's thread up for an election timeout, so the rest is as old as
+    // One step, usually in the state machine, has held the node up for an election timeout, so the rest is as old as
     // that. After NodeOptions::maxStall, the node counts as a follower without a leader.
     bool isStalled = false;
     std::string identity{};     // of its cluster; empty until the first commit
@@ -61,6 +70,8 @@ struct NodeStatus {
     bool isDiskStalled = false; // its disk has finished no write for half of NodeOptions::requestTimeout
     bool isPlainLog = false;    // see NodeOptions::plainLog
     std::uint64_t logBytes = 0; // of the kept entries; see NodeOptions::maxLogBytes
+    bool hasLostFiles =
+        false; // It has stopped because its files are gone, and NodeChannel::backUp() can rescue its data.
 };
 
 // An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.

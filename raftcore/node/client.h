@@ -9,6 +9,7 @@
 #include <future>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 namespace raft::client {
@@ -99,19 +100,13 @@ public:
     explicit Client(std::unique_ptr<NodeChannel> channel) : m_channel(std::move(channel)) {}
 
     // Any thread.
-    std::future<Response<T>> send(Request<T> request)
-    {
-        auto promise = std::make_shared<std::promise<Response<T>>>();
-        sendAndDecode(std::move(request), [promise](Response<T> response) { promise->set_value(std::move(response)); });
-        return promise->get_future();
-    }
-    // Any thread. `done` is called once, on the node's thread.
+    std::future<Response<T>> send(Request<T> request) { return futureOf(std::move(request)); }
+    // Any thread. `done` is called once, on the channel's callback thread.
     void send(Request<T> request, std::function<void(Response<T>)> done)
     {
-        if (std::holds_alternative<IndexRange>(request))
-            m_channel->read(std::get<RangeRequest>(encode(std::move(request))), decodingFor(std::move(done)));
-        else
-            sendAndDecode(std::move(request), std::move(done));
+        submit(std::move(request), [done = std::move(done)](Response<T> response) mutable -> NodeChannel::Finish {
+            return [done = std::move(done), kept = std::make_shared<Response<T>>(std::move(response))] { done(std::move(*kept)); };
+        });
     }
     // Any thread. `done` is called from the event loop of `context`'s thread, and not at all once `context` is gone.
     void send(Request<T> request, QObject* context, std::function<void(Response<T>)> done)
@@ -121,36 +116,26 @@ public:
             if (*arrived) // It is not if the serializer has thrown.
                 done(std::move(**arrived));
         });
-        sendAndDecode(std::move(request), [arrived, held = std::make_shared<std::shared_ptr<void>>(std::move(delivery))](Response<T> response) {
+        submit(std::move(request), [arrived, held = std::make_shared<std::shared_ptr<void>>(std::move(delivery))](Response<T> response) {
             *arrived = std::move(response);
             held->reset();
+            return NodeChannel::Finish();
         });
     }
     // Any thread. Adds or removes a member, or transfers leadership.
-    std::future<Response<T>> administer(AdminRequest request)
-    {
-        auto promise = std::make_shared<std::promise<Response<T>>>();
-        m_channel->administer(std::move(request), [promise](const Answer& answer) { promise->set_value(decode(answer)); });
-        return promise->get_future();
-    }
+    std::future<Response<T>> administer(AdminRequest request) { return futureOf(toAdminOrder(request)); }
     // Any thread. See NodeChannel::cancelChanges().
-    std::future<Response<T>> cancelChanges()
-    {
-        auto promise = std::make_shared<std::promise<Response<T>>>();
-        m_channel->cancelChanges([promise](const Answer& answer) { promise->set_value(decode(answer)); });
-        return promise->get_future();
-    }
+    std::future<Response<T>> cancelChanges() { return futureOf(AdminOrder(CancelChanges{})); }
     // Any thread. See NodeChannel::trim().
-    std::future<Response<T>> trim(Index upTo)
-    {
-        auto promise = std::make_shared<std::promise<Response<T>>>();
-        m_channel->trim(upTo, [promise](const Answer& answer) { promise->set_value(decode(answer)); });
-        return promise->get_future();
-    }
+    std::future<Response<T>> trim(Index upTo) { return futureOf(AdminOrder(Trim{upTo})); }
     // Any thread. See NodeChannel::subscribe().
     quint64 subscribe(Index from, std::function<void(Response<T>)> receiver)
     {
-        return m_channel->follow(from, decodingFor(std::move(receiver)));
+        return m_channel->subscribe(from, decodingFor(std::move(receiver)));
+    }
+    quint64 subscribe(Index from, QObject* context, std::function<void(Response<T>)> receiver)
+    {
+        return m_channel->subscribe(from, context, decodingFor(std::move(receiver)));
     }
     void unsubscribe(quint64 subscription) { m_channel->unsubscribe(subscription); }
     NodeStatus status() const { return m_channel->status(); }
@@ -165,6 +150,7 @@ public:
                                       body.session = append.session->session;
                                       body.sessionSerial = append.session->serial;
                                       body.acknowledged = append.session->acknowledged;
+                                      body.needsSession = true;
                                   }
                                   for (const T& entry : append.entries)
                                       body.entries.push_back(Serializer::serialize(entry));
@@ -191,7 +177,9 @@ public:
     }
 
 private:
-    using Done = std::function<void(Response<T>)>;
+    template <class, class>
+    friend class Session;
+    using Prepare = std::function<NodeChannel::Finish(Response<T>)>; // as in NodeChannel
 
     static std::optional<T> deserialize(const std::string& bytes)
     {
@@ -233,34 +221,48 @@ private:
                           },
                           answer);
     }
-    // `done` is called on the thread that has decoded the response.
-    void sendAndDecode(Request<T> request, Done done)
+    void submit(const AdminOrder& order, Prepare prepare)
+    {
+        m_channel->submit(order, [prepare = std::move(prepare)](const Answer& answer) { return prepare(decode(answer)); });
+    }
+    void submit(Request<T> request, Prepare prepare)
     {
         NodeChannel::Body body = encode(std::move(request));
-        if (const auto* range = std::get_if<RangeRequest>(&body)) {
-            m_channel->read(*range, [done = std::move(done)](const Answer& answer) {
-                done(decode(answer));
-                return NodeChannel::Finish();
-            });
-        } else if (const auto* append = std::get_if<AppendRequest>(&body)) {
-            // The response repeats the batch, so it is decoded here, and not on the node's thread.
-            auto values = std::make_shared<std::vector<std::optional<T>>>();
-            values->reserve(append->entries.size());
-            for (const std::string& bytes : append->entries)
-                values->push_back(deserialize(bytes));
-            m_channel->request(std::move(body), [values = std::move(values), done = std::move(done)](const Answer& answer) {
-                done(decodeWith(answer, [&values](std::size_t place, const std::string&) { return std::move(values->at(place)); }));
-            });
-        } else {
-            m_channel->request(std::move(body), [done = std::move(done)](const Answer& answer) { done(decode(answer)); });
-        }
+        const auto* append = std::get_if<AppendRequest>(&body);
+        if (append == nullptr)
+            return m_channel->submit(std::move(body), [prepare = std::move(prepare)](const Answer& answer) { return prepare(decode(answer)); });
+        // The response repeats the batch, so it is decoded here, and not on the node's thread.
+        auto values = std::make_shared<std::vector<std::optional<T>>>();
+        values->reserve(append->entries.size());
+        for (const std::string& bytes : append->entries)
+            values->push_back(deserialize(bytes));
+        m_channel->submit(std::move(body), [values = std::move(values), prepare = std::move(prepare)](const Answer& answer) {
+            return prepare(decodeWith(answer, [&values](std::size_t place, const std::string&) { return std::move(values->at(place)); }));
+        });
     }
-    // `done` is called on the node's thread.
-    static NodeChannel::Prepare decodingFor(Done done)
+    // The callback thread has no part in it, so a callback may wait for the future. `amend` sees the response first.
+    template <class Asked>
+    std::future<Response<T>> futureOf(Asked asked, std::function<void(Response<T>&)> amend = {})
     {
-        return [done = std::make_shared<Done>(std::move(done))](const Answer& answer) -> NodeChannel::Finish {
-            return [done, response = std::make_shared<Response<T>>(decode(answer))] { (*done)(std::move(*response)); };
-        };
+        auto promise = std::make_shared<std::promise<Response<T>>>();
+        std::future<Response<T>> future = promise->get_future();
+        submit(std::move(asked), [promise, amend = std::move(amend)](Response<T> response) {
+            if (amend)
+                amend(response);
+            promise->set_value(std::move(response));
+            return NodeChannel::Finish();
+        });
+        if (!m_channel->isNodeThread())
+            return future;
+        return std::async(std::launch::deferred, [future = std::move(future), node = std::this_thread::get_id()]() mutable -> Response<T> {
+            if (std::this_thread::get_id() == node && future.wait_for(Duration::zero()) != std::future_status::ready)
+                return Rejected{why::BadRequest{"the state machine cannot wait for its own node"}, Rejected::Class::OutcomeUnknown};
+            return future.get();
+        });
+    }
+    static NodeChannel::Done decodingFor(std::function<void(Response<T>)> receiver)
+    {
+        return [receiver = std::move(receiver)](const Answer& answer) { receiver(decode(answer)); };
     }
 
     std::shared_ptr<NodeChannel> m_channel;

@@ -54,17 +54,13 @@ public:
     std::future<Response<T>> retry(Node node, std::uint64_t serial, std::vector<T> entries,
                                    std::optional<Index> prevLogIndex = {})
     {
-        auto promise = std::make_shared<std::promise<Response<T>>>();
-        std::future<Response<T>> future = promise->get_future();
         AppendEntries<T> request{std::move(entries), prevLogIndex, {}, InSession{id(), serial, m_state->begin(serial)}};
-        node.send(Request<T>(std::move(request)), [state = m_state, serial, promise](Response<T> response) {
+        return node.futureOf(Request<T>(std::move(request)), [state = m_state, serial](Response<T>& response) {
             if (auto* rejected = std::get_if<Rejected>(&response); rejected != nullptr && !isFinal(*rejected))
                 rejected->kind = state->reject(serial, rejected->kind);
             else
                 state->end(serial);
-            promise->set_value(std::move(response));
         });
-        return future;
     }
     // An unknown outcome is not asked after any more.
     void giveUp(std::uint64_t serial) { m_state->end(serial); }

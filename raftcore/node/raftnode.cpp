@@ -2,7 +2,7 @@
 #include "raftcore/node/raftnode.h"
 
 #include "raftcore/node/operations/newcluster.h"
-#include "raftcore/node/embedded/readerthreads.h"
+#include "raftcore/node/embedded/exceptions.h"
 #include "raftcore/node/embedded/udpnode.h"
 #include "raftcore/node/embedded/userkey.h"
 #include "raftcore/storage/backup.h"
@@ -10,7 +10,8 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRandomGenerator>
-#include <QThread>
+#include <QThreadPool>
+#include <QUuid>
 
 #include <atomic>
 #include <future>
@@ -32,6 +33,8 @@ Result<Ok> check(const NodeOptions& options)
                                                    "the node has no database, and loses all entries when it stops."));
     if (!wire::isName(options.cluster))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The cluster name must have 1 to 40 printable characters and no spaces."));
+    if (!options.key.isEmpty() && options.key.size() < NodeOptions::minKeyBytes)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The key must have at least 16 bytes, and should be random."));
     if (options.cookie >= Term::limit)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The cookie must be below 2^53."));
     const bool areTimeoutsFair = options.electionTimeoutMin > Duration::zero() &&
@@ -87,38 +90,57 @@ std::size_t bytesOf(const NodeChannel::Body& body)
     return bytes;
 }
 
-NodeChannel::Prepare onlyFinishing(NodeChannel::Done done)
+NodeChannel::Prepare callingBack(NodeChannel::Done done)
 {
-    return [done = std::make_shared<NodeChannel::Done>(std::move(done))](const Answer& answer) -> NodeChannel::Finish {
-        return [done, &answer] { (*done)(answer); };
+    return [done = std::move(done)](const Answer& answer) mutable -> NodeChannel::Finish {
+        return [done = std::move(done), answer] { done(answer); };
     };
 }
 
 } // namespace
 
+// Lets any thread call into that of an object which may be gone at any moment.
+class Doorbell : public QObject {
+    Q_OBJECT
+
+Q_SIGNALS:
+    void rang();
+};
+
+// Of the user's code, only the state machine and the observer run on the node's thread.
 class NodeChannel::Impl {
 public:
+    explicit Impl(const NodeOptions& options) : id(options.id), log(options.id, options.log)
+    {
+        callbacks.setMaxThreadCount(1);
+        callbacks.setExpiryTimeout(-1);
+        readers.setMaxThreadCount(4);            // One slow range must not hold up all others, …
+        subscribers.setMaxThreadCount(INT_MAX);  // … and no subscriber another.
+    }
+
     NodeId id;
     UdpAddress address;
     std::string client;
-    QString file;
+    std::optional<storage::Identity> owner; // of its file, if it has one
+    std::optional<Error> lackOfKey;         // It has a random one, and so can have no peer.
+    OperatorLog log;                        // for the callback thread
     QThread thread;
     QObject context; // lives on the thread
     std::unique_ptr<UdpNode> node;
     SharedStatus status;
     std::atomic<quint64> posted = 0, subscribed = 0;
-    ReaderThreads readers{[this] { onNode([this](EmbeddedNode& logic) { logic.runCallbacks([this] { readers.finish(); }); }); }};
+    QThreadPool callbacks, readers, subscribers; // The readers copy and decode ranges.
 
     std::mutex mutex;
     std::uint64_t nextSerial = 1;                // under mutex
     struct Waiting {
-        Done done;
+        Prepare prepare;
         std::size_t bytes = 0;
-        std::shared_ptr<const Prepare> prepare; // of a range
     };
     std::unordered_map<std::uint64_t, Waiting> waiting; // under mutex
     std::size_t waitingBytes = 0;                    // under mutex
     std::vector<ClientRequest> inbox;                // under mutex
+    std::vector<Finish> due;                         // under mutex
     bool isClosing = false;                          // under mutex; `node` is there until it is set
 
     std::vector<ClientRequest> takeInbox()
@@ -139,22 +161,59 @@ public:
             Qt::QueuedConnection);
     }
 
-    // The first of `serials` new serials, under which `done` now waits. 0: too much is waiting, and `done` was told.
-    std::uint64_t admit(std::size_t serials, std::size_t bytes, Done& done, std::shared_ptr<const Prepare> prepare = {})
+    // The callbacks of one step of the node share one change of thread.
+    void callBack(Finish call)
+    {
+        if (!call)
+            return;
+        const std::lock_guard lock(mutex);
+        due.push_back(std::move(call));
+        const auto start = [this] { callbacks.start([this] { callDue(); }); };
+        if (due.size() == 1)
+            QMetaObject::invokeMethod(&context, start, isClosing || QThread::currentThread() != &thread ? Qt::DirectConnection : Qt::QueuedConnection);
+    }
+
+    void callDue()
     {
         std::unique_lock lock(mutex);
-        if (waiting.size() < mostWaiting && waitingBytes + bytes <= maxWaitingBytes) {
-            waiting.emplace(nextSerial, Waiting{std::move(done), bytes, std::move(prepare)});
+        const std::vector<Finish> calls = std::exchange(due, {});
+        lock.unlock();
+        for (const Finish& call : calls) {
+            if (const auto thrown = exceptionOf(call))
+                exceptionOf([&] { log.callbackThrew(*thrown); });
+        }
+    }
+
+    template <class... Arguments>
+    void moveToCallbackThread(std::function<void(Arguments...)>& callback)
+    {
+        if (callback) {
+            callback = [this, own = std::make_shared<std::function<void(Arguments...)>>(std::move(callback))](Arguments... arguments) {
+                callBack([=] { (*own)(arguments...); });
+            };
+        }
+    }
+
+    // The first of `serials` new serials, under which `prepare` now waits. 0: the request was refused.
+    std::uint64_t admit(std::size_t serials, std::size_t bytes, Prepare prepare)
+    {
+        std::unique_lock lock(mutex);
+        if (!isClosing && waiting.size() < mostWaiting && waitingBytes + bytes <= maxWaitingBytes) {
+            waiting.emplace(nextSerial, Waiting{std::move(prepare), bytes});
             waitingBytes += bytes;
             return std::exchange(nextSerial, nextSerial + serials);
         }
         Why reason = why::Overloaded{waitingBytes, maxWaitingBytes, bytes};
-        if (bytes > NodeOptions::maxBatchBytes)
+        if (isClosing)
+            reason = why::NodeStopped{};
+        else if (bytes > NodeOptions::maxBatchBytes)
             reason = why::TooLarge{bytes, NodeOptions::maxBatchBytes};
         else if (waiting.size() >= mostWaiting)
             reason = why::TooManyWaiting{mostWaiting, mostWaiting};
+        const bool getsCallback = !isClosing; // A callback that retries would keep the channel open for ever.
         lock.unlock();
-        done(RequestRejected{std::move(reason), RequestRejected::Class::Refused});
+        if (Finish finish = prepare(RequestRejected{std::move(reason), RequestRejected::Class::Refused}); getsCallback)
+            callBack(std::move(finish));
         return 0;
     }
 
@@ -167,33 +226,38 @@ public:
             node->announceRequests();
     }
 
-    Waiting take(std::uint64_t serial)
+    Prepare take(std::uint64_t serial)
     {
         const std::lock_guard lock(mutex);
         auto taken = waiting.extract(serial);
         if (!taken)
             return {};
         waitingBytes -= taken.mapped().bytes;
-        return std::move(taken.mapped());
+        return std::move(taken.mapped().prepare);
     }
 
     void answered(std::uint64_t serial, const Answer& answer)
     {
-        if (const Waiting request = take(serial); request.done)
-            request.done(answer);
+        if (const Prepare prepare = take(serial))
+            callBack(prepare(answer));
     }
 
-    // The range counts as waiting until a thread is free for it.
+    // The range counts as waiting until it is read.
     void rangeAnswered(std::uint64_t serial, std::function<Answer()> read)
     {
-        std::unique_lock lock(mutex);
-        std::shared_ptr<const Prepare> prepare = waiting.at(serial).prepare;
-        lock.unlock();
-        auto takeAndRead = [this, serial, read = std::move(read)] {
-            take(serial);
-            return read();
-        };
-        readers.answer(std::move(takeAndRead), std::move(prepare));
+        readers.start([this, serial, read = std::move(read)] { answered(serial, read()); });
+    }
+
+    std::shared_ptr<Feed> newFeed(Done receiver, Feed::Schedule schedule)
+    {
+        return std::make_shared<Feed>(std::move(receiver), std::move(schedule), [this] { onNode([](EmbeddedNode& logic) { logic.wake(); }); });
+    }
+
+    quint64 subscribe(Index from, const std::shared_ptr<Feed>& feed)
+    {
+        const quint64 subscription = ++subscribed;
+        onNode([subscription, from, feed](EmbeddedNode& logic) { logic.subscribe(subscription, from, feed); });
+        return subscription;
     }
 };
 
@@ -205,18 +269,18 @@ NodeChannel::~NodeChannel()
         const std::lock_guard lock(m_impl->mutex);
         m_impl->isClosing = true;
     }
-    QMetaObject::invokeMethod(
-        &m_impl->context,
-        [this] {
-            m_impl->node.reset();
-            m_impl->readers.drain();
-            m_impl->thread.quit();
-        },
-        Qt::QueuedConnection);
+    const auto end = [this](EmbeddedNode&) {
+        m_impl->node.reset();
+        m_impl->thread.quit();
+    };
+    m_impl->onNode([this, end](EmbeddedNode& node) { node.prepareShutDown([this, end] { m_impl->onNode(end); }); });
     m_impl->thread.wait();
-    // What was asked too late to be carried over.
-    for (auto& [serial, request] : m_impl->waiting)
-        request.done(RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
+    m_impl->readers.waitForDone();
+    // What was asked too late to be carried over. Nothing is admitted any more, so only this thread uses the map.
+    while (!m_impl->waiting.empty())
+        m_impl->answered(m_impl->waiting.begin()->first, RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
+    m_impl->subscribers.waitForDone();
+    m_impl->callbacks.waitForDone();
 }
 
 // A pointer to `context` could dangle at any moment in another thread. Qt ends a connection under a lock of its own.
@@ -229,56 +293,52 @@ std::shared_ptr<void> NodeChannel::callWhenReleased(QObject* context, std::funct
     return trigger;
 }
 
+bool NodeChannel::isNodeThread() const { return QThread::currentThread() == &m_impl->thread; }
 NodeId NodeChannel::node() const { return m_impl->id; }
 UdpAddress NodeChannel::address() const { return m_impl->address; }
 
-void NodeChannel::request(Body body, Done done)
+void NodeChannel::submit(Body body, Prepare prepare)
 {
-    if (const auto* range = std::get_if<RangeRequest>(&body))
-        return read(*range, onlyFinishing(std::move(done)));
     const auto* append = std::get_if<AppendRequest>(&body);
-    if (const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, bytesOf(body), done))
+    const std::size_t serials = append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1;
+    if (const std::uint64_t serial = m_impl->admit(serials, bytesOf(body), std::move(prepare)))
         m_impl->enqueue(serial, std::move(body));
 }
 
-void NodeChannel::read(RangeRequest range, Prepare prepare)
+void NodeChannel::submit(const AdminOrder& order, Prepare prepare)
 {
-    auto shared = std::make_shared<const Prepare>(std::move(prepare));
-    Done rejected = [shared](const Answer& answer) { ReaderThreads::answerAtOnce(answer, *shared); };
-    if (const std::uint64_t serial = m_impl->admit(1, 0, rejected, std::move(shared)))
-        m_impl->enqueue(serial, range);
+    const std::uint64_t serial = m_impl->admit(1, 0, std::move(prepare));
+    if (serial == 0)
+        return;
+    m_impl->onNode([impl = m_impl.get(), serial, order](EmbeddedNode& node) {
+        if (impl->lackOfKey && std::holds_alternative<client::AddMember>(order))
+            impl->answered(serial, RequestRejected{why::BadMembers{impl->lackOfKey->message}});
+        else
+            node.administer(serial, order);
+    });
 }
 
-void NodeChannel::administer(client::AdminRequest request, Done done)
-{
-    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
-        m_impl->onNode([serial, order = toAdminOrder(request)](EmbeddedNode& node) { node.administer(serial, order); });
-}
-
-void NodeChannel::cancelChanges(Done done)
-{
-    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
-        m_impl->onNode([serial](EmbeddedNode& node) { node.administer(serial, CancelChanges{}); });
-}
-
-void NodeChannel::trim(Index upTo, Done done)
-{
-    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
-        m_impl->onNode([serial, upTo](EmbeddedNode& node) { node.administer(serial, Trim{upTo}); });
-}
+void NodeChannel::request(Body body, Done done) { submit(std::move(body), callingBack(std::move(done))); }
+void NodeChannel::administer(client::AdminRequest request, Done done) { submit(toAdminOrder(request), callingBack(std::move(done))); }
+void NodeChannel::cancelChanges(Done done) { submit(CancelChanges{}, callingBack(std::move(done))); }
+void NodeChannel::trim(Index upTo, Done done) { submit(Trim{upTo}, callingBack(std::move(done))); }
 
 quint64 NodeChannel::subscribe(Index from, Done receiver)
 {
-    return follow(from, onlyFinishing(std::move(receiver)));
+    const auto schedule = [this](std::shared_ptr<Feed> feed) { m_impl->subscribers.start([feed = std::move(feed)] { feed->serve(); }); };
+    return m_impl->subscribe(from, m_impl->newFeed(std::move(receiver), schedule));
 }
 
-quint64 NodeChannel::follow(Index from, Prepare prepare)
+quint64 NodeChannel::subscribe(Index from, QObject* context, Done receiver)
 {
-    const quint64 id = ++m_impl->subscribed;
-    m_impl->onNode([id, from, reader = m_impl->readers.newReader(std::move(prepare))](EmbeddedNode& node) {
-        node.subscribe(id, from, reader.receiver, reader.backlog);
-    });
-    return id;
+    const auto bell = std::make_shared<Doorbell>();
+    bell->moveToThread(nullptr); // Any thread may then destroy it.
+    const auto feed = m_impl->newFeed(std::move(receiver), [bell](const std::shared_ptr<Feed>&) { Q_EMIT bell->rang(); });
+    // Qt destroys the function, and with it this pointer, when `context` goes.
+    const std::shared_ptr<Feed> held(feed.get(), [feed](Feed*) { feed->end(why::Aborted{}); });
+    if (context != nullptr)
+        connect(bell.get(), &Doorbell::rang, context, [held] { held->serve(); }, Qt::QueuedConnection);
+    return m_impl->subscribe(from, feed);
 }
 
 void NodeChannel::unsubscribe(quint64 subscription)
@@ -298,21 +358,29 @@ void NodeChannel::takeSnapshot()
 
 Result<Index> NodeChannel::backUp(const QString& path)
 {
-    if (m_impl->file.isEmpty())
+    if (!m_impl->owner)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The node has no file to back up."));
-    if (QThread::currentThread() == &m_impl->thread)
-        return fault(QT_TRANSLATE_NOOP("RaftNode", "A backup cannot be made from a callback, because it waits for the node."));
-    const auto passed = std::make_shared<std::promise<Answer>>();
-    Done done = [passed](const Answer& answer) { passed->set_value(answer); };
-    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
-        m_impl->onNode([serial](EmbeddedNode& node) { node.administer(serial, Barrier{}); });
-    const Answer answer = passed->get_future().get();
-    if (const auto* rejected = std::get_if<RequestRejected>(&answer)) {
-        return Error{QCoreApplication::translate("RaftNode", "No backup was made, because this node cannot confirm that it has the newest "
-                                                             "writes (%1). Try again, or stop the node and copy its files.")
-                         .arg(QString::fromStdString(std::string(codeOf(rejected->reason)))).toStdString()};
-    }
-    return storage::backUp(m_impl->file, path, &Roster::notesForBackup);
+    if (isNodeThread())
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The state machine cannot make a backup, because that waits for the node."));
+    const auto taken = std::make_shared<std::promise<Result<std::function<storage::Contents()>>>>();
+    submit(Barrier{}, [this, taken](const Answer& answer) {
+        const auto* rejected = std::get_if<RequestRejected>(&answer);
+        const EmbeddedNode* node = isNodeThread() && m_impl->node ? &m_impl->node->logic() : nullptr;
+        if (rejected == nullptr || (node != nullptr && node->hasLostFiles()))
+            taken->set_value(node->backUpLater());
+        else
+            taken->set_value(Error{QCoreApplication::translate("RaftNode", "No backup was made, because this node cannot confirm that it has the "
+                                                                           "newest writes (%1). Try again, or back up another member.")
+                                       .arg(QString::fromStdString(std::string(codeOf(rejected->reason)))).toStdString()});
+        return Finish();
+    });
+    const auto read = taken->get_future().get();
+    if (!read)
+        return read.error();
+    const storage::Contents contents = (*read)();
+    if (const auto written = storage::backUp(path, *m_impl->owner, contents); !written)
+        return written.error();
+    return contents.restored.log.lastIndex();
 }
 
 void NodeChannel::forceRecovery()
@@ -335,15 +403,21 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
     }
     if (const Result<Ok> fair = check(options); !fair)
         return fair.error();
+    auto impl = std::make_unique<NodeChannel::Impl>(options);
     if (options.key.isEmpty()) {
         const Result<QByteArray> key = userKey();
-        if (!key)
+        if (!key && options.members.size() > 1)
             return key.error();
-        options.key = *key;
+        impl->lackOfKey = key ? std::nullopt : std::optional(key.error());
+        options.key = key ? *key : QUuid::createUuid().toRfc4122();
     }
-    auto impl = std::make_unique<NodeChannel::Impl>();
-    impl->id = options.id;
-    impl->file = options.file == NodeOptions::inMemory ? QString() : QFileInfo(options.file).absoluteFilePath();
+    if (options.file != NodeOptions::inMemory) {
+        options.file = QFileInfo(options.file).absoluteFilePath(); // The program may change its working directory.
+        impl->owner = {options.id.toString(), options.cluster};
+    }
+    impl->moveToCallbackThread(options.log);
+    impl->moveToCallbackThread(options.failed);
+    impl->moveToCallbackThread(options.leaderChanged);
     impl->address = options.members.at(options.id);
     // Every entry carries this name, and a short string needs no allocation.
     const quint64 random = QRandomGenerator::system()->generate64();
@@ -352,21 +426,24 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
     impl->thread.setObjectName(QStringLiteral("raft node ") + QString::fromStdString(options.id.toString()));
     impl->context.moveToThread(&impl->thread);
     impl->thread.start();
-    std::promise<Result<Ok>> begun;
+    const auto begun = std::make_shared<std::promise<Result<Ok>>>();
     NodeChannel::Impl* shared = impl.get();
     auto channel = std::unique_ptr<NodeChannel>(new NodeChannel(std::move(impl)));
     QMetaObject::invokeMethod(
         &shared->context,
-        [shared, &begun, options = std::move(options)]() mutable {
+        [shared, begun, options = std::move(options)]() mutable {
             shared->node = std::make_unique<UdpNode>(
                 std::move(options), shared->client, shared->status, [shared] { return shared->takeInbox(); },
                 [shared](std::uint64_t serial, const Answer& answer) { shared->answered(serial, answer); },
                 [shared](std::uint64_t serial, std::function<Answer()> read) { shared->rangeAnswered(serial, std::move(read)); });
-            shared->node->begin([&begun](Result<Ok> result) { begun.set_value(std::move(result)); });
+            // The log has the lines of the start when spinUp() returns.
+            shared->node->begin([shared, begun](const Result<Ok>& result) { shared->callBack([begun, result] { begun->set_value(result); }); });
         },
         Qt::QueuedConnection);
-    if (const Result<Ok> result = begun.get_future().get(); !result)
+    if (const Result<Ok> result = begun->get_future().get(); !result)
         return result.error();
+    if (shared->lackOfKey && channel->status().members.size() != 1) // Its file names peers, or it waits to join.
+        return *shared->lackOfKey;
     return channel;
 }
 
@@ -398,12 +475,10 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
         storage::Inspected file;
         // It counts as started once, so that lostFile does not take it for an empty one.
         file.meta = {options.id.toString(), options.cluster, randomId(random.generate64()), 1};
+        file.state = storage::stateOf(cluster->restored);
         file.log = std::move(cluster->restored.log);
         file.snapshot = cluster->restored.snapshot;
         file.notes = cluster->notes;
-        file.state.currentTerm = file.state.lastTerm = file.state.baseTerm = file.snapshot->term;
-        file.state.lastIndex = file.state.snapshotIndex = file.snapshot->index;
-        file.state.firstIndex = file.log.firstIndex();
         return file;
     };
     if (const auto made = storage::restore(from, options.file, options.lostFile, convert); !made)
@@ -414,3 +489,4 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
 } // namespace raft
 
 #include "moc_raftnode.cpp"
+#include "raftnode.moc"

@@ -19,8 +19,8 @@ class NodeChannel : public QObject {
 
 public:
     using Done = std::function<void(const Answer&)>;
-    // Prepare does the slow work on an answer, such as decoding it. If the answer has entries, it runs on a thread of its
-    // own. What it returns, unless that is null, is then called on the node's thread. The answer lives until then.
+    // Prepare does the library's own work on an answer, such as decoding it or fulfilling a promise. It runs on any thread,
+    // and must not wait. What it returns, unless that is null, is then called on the callback thread.
     using Finish = std::function<void()>;
     using Prepare = std::function<Finish(const Answer&)>;
     using Body = decltype(ClientRequest::body);
@@ -29,10 +29,10 @@ public:
 
     ~NodeChannel() override;
 
-    // Any thread. `done` is called once, on the node's thread (or at once, when too much is waiting): it must not
-    // block, and must not destroy the channel.
+    // Any thread. `done` is called once, on the channel's callback thread, and must not destroy the channel.
     void request(Body body, Done done);
-    void read(RangeRequest range, Prepare prepare); // any thread; like request()
+    void submit(Body body, Prepare prepare); // These two take any thread too.
+    void submit(const AdminOrder& order, Prepare prepare);
     // Any thread. The answer comes as the signal answered().
     quint64 post(Body body);
     // Any thread; `done` as in request(). Accepted once this node sees the change committed, or the new leader.
@@ -44,18 +44,21 @@ public:
     // node has done so. It is safe to repeat.
     void trim(Index upTo, Done done);
 
-    // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on the node's thread.
-    // Its last call is a rejection: the node stopped, unsubscribe() was called, or the next entry is trimmed or compacted.
+    // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on a thread that nothing
+    // else waits for. Its last call is a rejection: the node stopped or was removed, unsubscribe() was called, the
+    // receiver has thrown, or the next entry is trimmed or compacted.
     quint64 subscribe(Index from, Done receiver);
-    quint64 follow(Index from, Prepare prepare); // like subscribe(); one batch is finished before the next is prepared
+    // The same from the event loop of `context`'s thread. It ends without a call when `context` is gone.
+    quint64 subscribe(Index from, QObject* context, Done receiver);
     void unsubscribe(quint64 subscription);
 
     NodeStatus status() const; // any thread, callbacks included; it does not wait for the node
     void takeSnapshot();       // any thread
 
-    // Any thread but the node's, because it waits. Copies the node's database into the new file `path` while the node runs,
+    // Any thread but the node's, because it waits. Writes the node's data into the new database `path` while the node runs,
     // and returns the index of its last entry. The copy has every write that was acknowledged before this call, so it fails
     // without a leader. Only its owner can read it. RaftNode::restore() makes a cluster of it.
+    // With NodeStatus::hasLostFiles, it needs no leader, and saves what this node holds.
     Result<Index> backUp(const QString& path);
 
     // Any thread. Prefer RaftNode::restore(). This restarts a cluster that stopped because more than half of its nodes lost their
@@ -68,11 +71,12 @@ public:
     // Once the last copy of the result is gone, in any thread, the event loop of `context` runs `call`, unless `context` is gone.
     static std::shared_ptr<void> callWhenReleased(QObject* context, std::function<void()> call);
 
+    bool isNodeThread() const; // as in the state machine, which must not wait for an answer
     NodeId node() const;
     UdpAddress address() const;
 
 Q_SIGNALS:
-    // From the node's thread: connect with a receiver, and Qt queues it.
+    // From the callback thread: connect with a receiver, and Qt queues it.
     void answered(quint64 request, const raft::Answer& answer);
 
 private:

@@ -20,6 +20,7 @@ struct AppendRequest { // a batch: appended whole or not at all
     Index session = {};
     std::uint64_t acknowledged = 0; // the client has the answers to all serials below this one
     std::uint64_t sessionSerial = 0; // of the first entry in the session; 0: the same as the request's
+    bool needsSession = false; // The client relies on a session, so these numbers must not be 0.
     friend bool operator==(const AppendRequest&, const AppendRequest&) = default;
 };
 struct RangeRequest { // committed entries, both ends included

@@ -25,6 +25,9 @@ std::optional<std::array<int, 2>> makePipe();
 bool isReadable(const std::string& path);
 // Whether the file belongs to this process's user, and gives nobody else a right. Windows always says yes.
 bool isPrivate(int descriptor);
+bool belongsToOtherUser(const std::string& path); // Windows always says no.
+// Whether `path` still names this open file. Windows always says yes: nobody can remove a file there that we keep open.
+bool isAtPath(int descriptor, const std::string& path);
 // Takes a shared lock on these bytes, which lasts until this descriptor is closed. An ordinary POSIX lock ends when the
 // process closes any descriptor of the file. It does nothing on Windows, whose locks all last, or where the kernel lacks it.
 void holdSharedLock(int descriptor, std::int64_t offset, std::int64_t length);

@@ -25,8 +25,6 @@ public:
     bool setContents(std::string_view bytes) const;
 
 private:
-    bool isAtPath() const; // It is always true on Windows, where nobody can remove the file while it is open.
-
     std::string m_path;
     int m_descriptor;
     int m_openError;

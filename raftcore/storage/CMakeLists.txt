@@ -14,6 +14,7 @@ raftarium_library(raftcore_storage
     manifest.cpp manifest.h
     memorydisk.cpp memorydisk.h
     messages.cpp messages.h
+    openfiles.cpp openfiles.h
     schema.cpp schema.h
     slicedwriter.cpp slicedwriter.h
     sqliteconnection.cpp sqliteconnection.h
@@ -21,7 +22,6 @@ raftarium_library(raftcore_storage
     sqlitefile.cpp sqlitefile.h
     statement.cpp statement.h
     volume.cpp volume.h
-    walguard.cpp walguard.h
     witness.cpp witness.h
   LINK raftcore_consensus raftcore_files Qt6::Core
   PRIVATE_LINK SQLite3::SQLite3 ZLIB::ZLIB)

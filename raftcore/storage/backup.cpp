@@ -30,14 +30,11 @@ QString walOf(const QString& database)
     return (info.isSymLink() ? info.canonicalFilePath() : database) + QStringLiteral("-wal");
 }
 
-// One read transaction sees the file as of one write, and does not delay the later ones.
-Result<Inspected> inspectAtOnce(const QString& database, SqliteConnection::Access access)
+Result<Inspected> inspectAs(const QString& database, SqliteConnection::Access access)
 {
     SqliteConnection connection(database);
     if (const auto opened = connection.open(access); !opened)
         return opened.error();
-    if (const auto begun = connection.execute(QStringLiteral("BEGIN")); !begun)
-        return begun.error();
     return inspect(connection, {});
 }
 
@@ -45,7 +42,7 @@ Result<Inspected> inspectAtOnce(const QString& database, SqliteConnection::Acces
 Result<Inspected> inspectUntouched(const QString& database, const QString& besideFile)
 {
     if (QFileInfo(walOf(database)).size() == 0)
-        return inspectAtOnce(database, SqliteConnection::Access::Alone);
+        return inspectAs(database, SqliteConnection::Access::Alone);
     const QTemporaryDir scratch(temporaryNameFor(besideFile));
     if (!scratch.isValid())
         return message::cannotWrite(besideFile, scratch.errorString());
@@ -54,7 +51,7 @@ Result<Inspected> inspectUntouched(const QString& database, const QString& besid
         if (const auto failure = tryToCopy(from, to))
             return message::cannotRestore(from, *failure);
     }
-    auto found = inspectAtOnce(copy, SqliteConnection::Access::ReadOnly);
+    auto found = inspectAs(copy, SqliteConnection::Access::ReadOnly);
     if (found)
         return found;
     return message::renamed(found.error(), copy, database);
@@ -130,21 +127,34 @@ Result<Ok> writeCopy(const QString& to, const Inspected& contents)
 
 } // namespace
 
-Result<Index> backUp(const QString& database, const QString& to, const EditNotes& editNotes)
+schema::State stateOf(const Restored& restored)
+{
+    schema::State state;
+    state.currentTerm = restored.currentTerm;
+    state.votedFor = restored.votedFor;
+    state.snapshotIndex = restored.snapshot ? restored.snapshot->index : Index();
+    state.firstIndex = restored.log.firstIndex();
+    state.baseTerm = restored.log.baseTerm();
+    state.lastIndex = restored.log.lastIndex();
+    state.lastTerm = restored.log.lastTerm();
+    return state;
+}
+
+Result<Ok> backUp(const QString& to, const Identity& owner, const Contents& contents)
 {
     const QFileInfo target(to);
     if (isTaken(to))
         return message::cannotWrite(to, message::systemReason(EEXIST));
     if (target.fileName().isEmpty() || !QFileInfo(target.path()).isDir())
         return message::cannotWrite(to, message::systemReason(ENOENT));
-    auto found = inspectAtOnce(database, SqliteConnection::Access::ReadOnly);
-    if (!found)
-        return found.error();
-    found->meta.rejoining = true;
-    found->notes = editNotes(found->notes);
-    if (const auto made = writeCopy(to, *found); !made)
-        return made.error();
-    return found->log.lastIndex();
+    const Restored& restored = contents.restored;
+    return writeCopy(
+        to,
+        {.meta = {owner.node, owner.cluster, contents.diskId, restored.incarnation.value(), true},
+         .state = stateOf(restored),
+         .log = restored.log,
+         .snapshot = restored.snapshot,
+         .notes = contents.notes});
 }
 
 // Since 0.4.0, a node marks its database as open before it writes an entry, and moves that mark out of the write-ahead

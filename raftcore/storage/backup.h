@@ -2,15 +2,17 @@
 #pragma once
 
 #include "raftcore/storage/databasereader.h"
+#include "raftcore/storage/disk.h"
 
 // Copies of a node's database: making one, and reading one back.
 namespace raft::storage {
 
-using EditNotes = std::function<std::string(const std::string&)>;
+// Writes a database that needs no other file into the new file `to`. It is marked as a replacement, so a node recovers
+// on it.
+Result<Ok> backUp(const QString& to, const Identity& owner, const Contents& contents);
 
-// Copies a node's database, which may be in use, into the new file `to`, and returns the index of its last entry. The
-// copy is checked as at a start, and needs no other file. It is marked as a replacement, so a node recovers on it.
-Result<Index> backUp(const QString& database, const QString& to, const EditNotes& editNotes);
+// What a new file with this snapshot and log says about them.
+schema::State stateOf(const Restored& restored);
 
 // Whether `database` is a copy that lies beside the write-ahead log of the database that it has replaced. SQLite does
 // not notice that, and shows a mixture of the two, which is `together`. `isRestored`: the operator calls it a copy.

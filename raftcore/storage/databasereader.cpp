@@ -132,6 +132,11 @@ Result<schema::Meta> readMeta(const SqliteConnection& connection)
     return meta;
 }
 
+bool isMarkedOpen(const SqliteConnection& connection)
+{
+    return Statement(connection, "SELECT 1 FROM meta WHERE key = 'open'").next();
+}
+
 Result<schema::State> readState(const SqliteConnection& connection)
 {
     const auto format = formatOf(connection);
@@ -294,7 +299,7 @@ Result<Inspected> inspect(const SqliteConnection& connection, const Identity& id
         return notes.error();
     Log log(state->firstIndex.previous(), state->baseTerm);
     Inspected found{std::move(*meta), std::move(*state), std::move(log), std::move(*snapshot), *version, std::move(*notes)};
-    found.isMarkedOpen = Statement(connection, "SELECT 1 FROM meta WHERE key = 'open'").next();
+    found.isMarkedOpen = isMarkedOpen(connection);
     Opening unwatched;
     Opening& watched = opening != nullptr ? *opening : unwatched;
     watched.entries += found.state.lastIndex.next().value() - found.state.firstIndex.value();

@@ -40,6 +40,7 @@ Result<Inspected> inspect(const SqliteConnection& connection, const Identity& id
 
 using TakeEntry = std::function<Result<Ok>(Index, EntryPtr)>;
 Result<schema::Meta> readMeta(const SqliteConnection& connection);
+bool isMarkedOpen(const SqliteConnection& connection);
 Result<schema::State> readState(const SqliteConnection& connection);
 Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schema::State& state); // null: none
 Result<Ok> readLog(const SqliteConnection& connection, const schema::State& state, const TakeEntry& take);

@@ -8,6 +8,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <cerrno>
 
@@ -210,10 +211,21 @@ Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const Fill
     return connection.execute(QStringLiteral("PRAGMA journal_mode = WAL")); // kept in the header from here on
 }
 
+// A node would take a file such as "S2.db-journal" for its own, and delete it or refuse to start.
+bool isReserved(const QString& path)
+{
+    static const QRegularExpression ending(QStringLiteral(R"((-journal|-wal|-shm|\.lock|\.witness)$)"),
+                                           QRegularExpression::CaseInsensitiveOption);
+    const QString database = QString(path).remove(ending);
+    return database != path && (database.endsWith(u".db") || path.endsWith(u".witness") || QFileInfo(database).isFile());
+}
+
 } // namespace
 
 Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool isPrivate)
 {
+    if (isReserved(path))
+        return message::reservedName(path);
     const QString unnamed = temporaryNameFor(path);
     auto made = isPrivate ? createPrivate(unnamed) : Ok{};
     if (made)
@@ -228,6 +240,8 @@ Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const Fil
 
 Result<Ok> makeCopy(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
 {
+    if (isReserved(path))
+        return message::reservedName(path);
     const QString unnamed = temporaryNameFor(path);
     auto made = createPrivate(unnamed);
     if (made)

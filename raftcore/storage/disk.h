@@ -27,10 +27,6 @@ struct DiskStatistics {
     std::uint64_t transactions = 0; // one fsync of the write-ahead log each
     std::uint64_t entries = 0;      // log entries in them
     std::uint64_t checkpoints = 0;  // the write-ahead log was carried over into the database
-    Duration lastTransaction{0};    // real time of the newest one, fsync included
-    Duration allTransactions{0};
-
-    friend bool operator==(const DiskStatistics&, const DiskStatistics&) = default;
 };
 
 // The disk of one node. The object outlives the node: kill and restart are abandon() and open().
@@ -65,13 +61,14 @@ public:
     virtual void setNotes(const std::string& /*notes*/, const std::function<void()>& stored) { stored(); }
     // Writes a snapshot's data between other writes, so that the write that later names it is short.
     virtual void stage(const SnapshotPtr& /*snapshot*/, const std::function<void()>& staged) { staged(); }
+    // After the writes so far, it removes the last traces of what they have deleted, at the latest in close().
+    virtual void scrub() { }
+    virtual bool isDisplaced() const { return false; } // It has failed because its files are no longer at their path.
     virtual void close() = 0;   // after everything that was handed over is durable and reported
     virtual void abandon() = 0; // the node was killed: what has not begun is dropped
 
     // Abandons it too; the next open finds an empty disk with another id, and `hasForgotten` as it is said here.
     virtual void wipe(bool hasForgotten) = 0;
-
-    virtual DiskStatistics statistics() const = 0;
 
 protected:
     const Handlers& handlers() const { return m_handlers; }

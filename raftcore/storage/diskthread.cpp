@@ -52,6 +52,11 @@ void DiskThread::stage(SnapshotPtr snapshot, std::function<void()> staged)
     give(Stage{std::move(snapshot), std::move(staged)});
 }
 
+void DiskThread::scrub()
+{
+    give(Scrub{});
+}
+
 void DiskThread::close()
 {
     give(Close{});
@@ -126,12 +131,6 @@ void DiskThread::setStalled(bool stalled)
     m_changed.notify_all();
 }
 
-void DiskThread::setExtraDelay(Duration delay)
-{
-    const std::lock_guard lock(m_mutex);
-    m_extraDelay = delay;
-}
-
 void DiskThread::run()
 {
     auto options = m_options;
@@ -152,7 +151,12 @@ void DiskThread::run()
         } else if (auto* stage = std::get_if<Stage>(&work)) {
             file.stage(std::move(stage->snapshot));
             m_staged = std::move(stage->staged);
+        } else if (std::holds_alternative<Scrub>(work)) {
+            m_owesScrub = true;
         } else if (!std::holds_alternative<Idle>(work)) {
+            file.stage(nullptr);
+            while (m_options.overwritesDeleted && hasSlices())
+                writeSlice(file);
             m_usable = false;
             file.close();
             if (const auto* wipe = std::get_if<Wipe>(&work))
@@ -160,6 +164,8 @@ void DiskThread::run()
         }
         if (hasSlices())
             writeSlice(file);
+        else if (m_usable && (m_owesScrub || std::holds_alternative<Idle>(work)))
+            tend(file);
         if (m_staged && !file.isStaging())
             notify(Stored{m_run, std::exchange(m_staged, nullptr)});
     }
@@ -180,17 +186,31 @@ void DiskThread::writeSlice(SqliteFile& file)
         fail(file, WriteToken(), written.error());
 }
 
+void DiskThread::tend(SqliteFile& file)
+{
+    if (const auto inPlace = file.checkPlace(); !inPlace)
+        return fail(file, WriteToken(), inPlace.error());
+    const auto isScrubbed = m_owesScrub ? file.scrub() : true;
+    if (!isScrubbed)
+        return fail(file, WriteToken(), isScrubbed.error());
+    m_owesScrub = !*isScrubbed;
+}
+
 void DiskThread::fail(SqliteFile& file, WriteToken token, const Error& error)
 {
     m_usable = false;
     file.close();
-    notify(Failed{m_run, token, error.message});
+    notify(Failed{m_run, token, error.message, file.isDisplaced()});
 }
 
 DiskThread::Work DiskThread::next(bool waits)
 {
     std::unique_lock lock(m_mutex);
-    m_changed.wait(lock, [&] { return !waits || m_ending || !m_orders.empty(); });
+    const auto hasWork = [&] { return !waits || m_ending || !m_orders.empty(); };
+    if (m_options.checksWhileIdle)
+        m_changed.wait_for(lock, std::chrono::seconds(1), hasWork);
+    else
+        m_changed.wait(lock, hasWork);
     if (m_orders.empty())
         return m_ending ? Work() : Work(Idle{});
     if (!std::holds_alternative<Persist>(m_orders.front())) {
@@ -215,8 +235,6 @@ DiskThread::Work DiskThread::next(bool waits)
 void DiskThread::hold()
 {
     std::unique_lock lock(m_mutex);
-    if (m_extraDelay.count() > 0)
-        m_changed.wait_for(lock, m_extraDelay, [this] { return m_ending; });
     m_changed.wait(lock, [this] { return m_ending || !m_stalled; });
 }
 
@@ -274,7 +292,6 @@ void DiskThread::carryOut(SqliteFile& file, const Batch& batch)
     if (!m_usable)
         return; // the failure has been reported, or the open was refused
     hold();
-    const auto begin = std::chrono::steady_clock::now();
     const auto written = m_late ? Result<Ok>(*m_late) : writeBatch(file, batch);
     if (!written)
         return fail(file, batch.front().token, written.error());
@@ -284,9 +301,6 @@ void DiskThread::carryOut(SqliteFile& file, const Batch& batch)
         m_statistics.transactions += 1;
         for (const Persist& persist : batch)
             m_statistics.entries += persist.entries.size();
-        m_statistics.lastTransaction =
-            std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - begin);
-        m_statistics.allTransactions += m_statistics.lastTransaction;
     }
     notify(Finished{batch.back().token});
     // Only now, when nobody waits for it.

@@ -26,6 +26,7 @@ public:
         std::uint64_t run = 0;
         WriteToken token;
         std::string error;
+        bool isDisplaced = false;
     };
     struct OpenDone {
         std::uint64_t run = 0;
@@ -48,6 +49,7 @@ public:
     void write(Persist persist);
     void setNotes(std::string notes, std::function<void()> stored);
     void stage(SnapshotPtr snapshot, std::function<void()> staged);
+    void scrub();
     void close();
     void abandon();
     void wipe(bool hasForgotten);
@@ -56,7 +58,6 @@ public:
     DiskStatistics statistics() const;
     bool hasBegunAll() const;
     void setStalled(bool stalled);
-    void setExtraDelay(Duration delay);
 
 protected:
     void run() override;
@@ -79,14 +80,16 @@ private:
         SnapshotPtr snapshot;
         std::function<void()> staged;
     };
+    struct Scrub { };
     struct Idle { };
     using Batch = std::vector<Persist>;
-    using Order = std::variant<Open, Persist, Close, Wipe, Notes, Stage>;
-    using Work = std::variant<std::monostate, Open, Batch, Close, Wipe, Notes, Stage, Idle>; // monostate: the end
+    using Order = std::variant<Open, Persist, Close, Wipe, Notes, Stage, Scrub>;
+    using Work = std::variant<std::monostate, Open, Batch, Close, Wipe, Notes, Stage, Scrub, Idle>; // monostate: the end
 
     void give(Order order);
     Work next(bool waits);
     void writeSlice(SqliteFile& file);
+    void tend(SqliteFile& file);
     void fail(SqliteFile& file, WriteToken token, const Error& error);
     void hold();
     void notify(Notice notice);
@@ -106,12 +109,12 @@ private:
     std::deque<Order> m_orders; // these under m_mutex
     std::vector<Notice> m_notices;
     DiskStatistics m_statistics;
-    Duration m_extraDelay{0};
     bool m_stalled = false;
     bool m_ending = false;
 
     std::uint64_t m_run = 0;           // these on this thread only
     bool m_usable = false;             // opened and never failed since
+    bool m_owesScrub = false;
     std::optional<Error> m_wipeFailed; // the next open says so
     std::optional<Error> m_late;       // a checkpoint failed: the next write says so
     std::function<void()> m_staged;    // of the snapshot that is being staged

@@ -5,7 +5,7 @@
 
 namespace raft::storage {
 
-MemoryDisk::MemoryDisk(Mode mode, QObject* parent) : Disk(parent), m_mode(mode)
+MemoryDisk::MemoryDisk(QObject* parent) : Disk(parent)
 {
     makeEmpty();
 }
@@ -27,11 +27,8 @@ void MemoryDisk::makeEmpty()
 Result<Contents> MemoryDisk::open()
 {
     report();
-    m_waiting.clear();
     ++m_run;
-    m_open = m_refusal.empty();
-    if (!m_open)
-        return Error{m_refusal};
+    m_open = true;
     const bool isNew = m_durable.incarnation.isZero();
     m_durable.incarnation = m_durable.incarnation.next();
     return Contents{m_durable, m_diskId, isNew, {}};
@@ -53,41 +50,9 @@ void MemoryDisk::write(Persist persist)
 {
     if (!m_open)
         return;
-    if (m_mode == Mode::Manual) {
-        m_waiting.push_back(std::move(persist));
-        return;
-    }
-    makeDurable(persist);
-    if (std::exchange(m_reportPosted, true))
-        return; // the event that is on its way reports this write too
-    ++m_statistics.transactions;
-    QMetaObject::invokeMethod(
-        this,
-        [this] {
-            m_reportPosted = false;
-            report();
-        },
-        Qt::QueuedConnection);
-}
-
-void MemoryDisk::finish(std::size_t writes)
-{
-    if (m_waiting.empty() || writes == 0)
-        return;
-    for (; writes > 0 && !m_waiting.empty(); --writes) {
-        makeDurable(m_waiting.front());
-        m_waiting.pop_front();
-    }
-    ++m_statistics.transactions;
-    report();
-}
-
-void MemoryDisk::makeDurable(const Persist& persist)
-{
     takeWrite(m_durable, persist);
-    ++m_statistics.writes;
-    m_statistics.entries += persist.entries.size();
-    m_unreported = persist.token;
+    if (!std::exchange(m_unreported, persist.token)) // Otherwise the event that is on its way reports this write too.
+        QMetaObject::invokeMethod(this, [this] { report(); }, Qt::QueuedConnection);
 }
 
 void MemoryDisk::report()
@@ -97,28 +62,10 @@ void MemoryDisk::report()
         handlers().finished(*token);
 }
 
-void MemoryDisk::fail(const std::string& error)
-{
-    if (!m_open)
-        return;
-    const WriteToken token = m_waiting.empty() ? WriteToken() : m_waiting.front().token;
-    m_open = false;
-    m_waiting.clear();
-    if (handlers().failed)
-        handlers().failed(token, error);
-}
-
-void MemoryDisk::close()
-{
-    m_open = false;
-    finishAll();
-}
-
 void MemoryDisk::abandon()
 {
     m_open = false;
     ++m_run;
-    m_waiting.clear();
 }
 
 } // namespace raft::storage

@@ -175,6 +175,27 @@ Error diskLost(const QString& path)
                      .arg(forPerson(path)));
 }
 
+Error displaced(const QString& path)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 was deleted, moved or replaced while the node ran, so a restart may not find "
+                                             "the node's entries.")
+                     .arg(forPerson(path)));
+}
+
+Error hasOtherName(const QString& path)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 was not closed, and a hard link gives it another name, under which a node "
+                                             "may have it open. Nothing was changed. Keep only the name that the node has used last.")
+                     .arg(forPerson(path)));
+}
+
+Error reservedName(const QString& path)
+{
+    return cannotWrite(path, QCoreApplication::translate("raft::storage", "a database needs this name for a file of its own"));
+}
+
 Error readOnlyFile(const QString& path)
 {
     return error(
@@ -223,8 +244,7 @@ Error cannotUse(const QString& path, const QString& detail)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "%1 cannot be used: %2. Check the file system and restart the node. No "
-                                    "acknowledged write was lost.")
+                                    "%1 cannot be used: %2. Check the file system and restart the node.")
             .arg(forPerson(path), detail));
 }
 

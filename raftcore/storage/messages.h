@@ -24,6 +24,9 @@ Error sourceIncomplete(const QString& path, const QString& wal, const QString& w
 Error placeTaken(const QString& path);
 Error cannotRestore(const QString& path, const QString& detail);
 Error diskLost(const QString& path); // all of its files
+Error displaced(const QString& path); // one of a running node's files
+Error hasOtherName(const QString& path);
+Error reservedName(const QString& path);
 Error readOnlyFile(const QString& path);
 Error readOnlyDirectory(const QString& path);
 Error full(const QString& path, const QString& detail);

@@ -127,7 +127,7 @@ Result<Ok> SlicedWriter::sweep(Index firstIndex)
     if (!count)
         return count.error();
     if (*count > 0)
-        return Statement(m_connection, "DELETE FROM snapshotData WHERE part IN (" + leftovers + " LIMIT 4)")
+        return Statement(m_connection, "DELETE FROM snapshotData WHERE part IN (" + leftovers + " LIMIT 1)")
             .run();
     m_isSwept = true;
     if (m_stagedBytes > 0)

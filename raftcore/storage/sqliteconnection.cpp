@@ -57,7 +57,7 @@ Result<Ok> SqliteConnection::open(Access access)
         close();
         return error;
     }
-    sqlite3_busy_timeout(m_handle, 2'000);
+    sqlite3_busy_timeout(m_handle, patienceMs);
     return Ok{};
 }
 

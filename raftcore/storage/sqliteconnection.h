@@ -16,6 +16,7 @@ class SqliteConnection {
 public:
     // Alone: it reads the database without its write-ahead log, and neither makes nor locks any file.
     enum class Access { ReadOnly, ReadWrite, Alone };
+    static constexpr int patienceMs = 2'000; // for the locks of others
 
     explicit SqliteConnection(QString path, bool isOfNode = true); // Only errors of a node's file advise a restart.
     ~SqliteConnection();

@@ -60,6 +60,12 @@ void SqliteDisk::stage(const SnapshotPtr& snapshot, const std::function<void()>&
         m_thread->stage(snapshot, staged);
 }
 
+void SqliteDisk::scrub()
+{
+    if (m_open)
+        m_thread->scrub();
+}
+
 void SqliteDisk::close()
 {
     m_open = false;
@@ -83,11 +89,6 @@ void SqliteDisk::wipe(bool hasForgotten)
 DiskStatistics SqliteDisk::statistics() const
 {
     return m_thread->statistics();
-}
-
-void SqliteDisk::setExtraDelay(Duration delay)
-{
-    m_thread->setExtraDelay(delay);
 }
 
 void SqliteDisk::setStalled(bool stalled)
@@ -115,6 +116,7 @@ void SqliteDisk::deliver()
                                   if (done.run != m_run)
                                       return;
                                   m_open = false;
+                                  m_isDisplaced = done.isDisplaced;
                                   if (handle.failed)
                                       handle.failed(done.token, done.error);
                               },

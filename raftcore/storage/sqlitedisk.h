@@ -27,14 +27,14 @@ public:
     void write(Persist persist) override;
     void setNotes(const std::string& notes, const std::function<void()>& stored) override;
     void stage(const SnapshotPtr& snapshot, const std::function<void()>& staged) override;
+    void scrub() override;
+    bool isDisplaced() const override { return m_isDisplaced; }
     void close() override;
     void abandon() override;
     void wipe(bool hasForgotten) override;
-    DiskStatistics statistics() const override;
+    DiskStatistics statistics() const;
 
-    // Real trouble on demand: every transaction takes that much longer, or waits until the stall is over.
-    // A stalled transaction counts as begun.
-    void setExtraDelay(Duration delay);
+    // Real trouble on demand: every transaction waits until the stall is over, and counts as begun.
     void setStalled(bool stalled);
     bool hasBegunAll() const; // nothing waits in the queue; what was handed over is under way or done
 
@@ -44,6 +44,7 @@ private:
     std::uint64_t m_run = 0;
     bool m_open = false;
     bool m_closing = false;
+    bool m_isDisplaced = false;
     std::unique_ptr<DiskThread> m_thread;
 };
 

@@ -11,6 +11,7 @@
 
 #include <cerrno>
 #include <initializer_list>
+#include <sqlite3.h>
 
 namespace raft::storage {
 namespace {
@@ -33,6 +34,15 @@ Result<Ok> removeFiles(std::initializer_list<QString> paths)
     return removed;
 }
 
+// The lock and the write-ahead log go by the name, so each hard link has its own.
+bool mayBeOpenUnderOtherName(const QString& database)
+{
+    std::error_code failure;
+    const std::uintmax_t names = std::filesystem::hard_link_count(platform::toPath(database.toStdString()), failure);
+    SqliteConnection connection(database);
+    return !failure && names > 1 && connection.open(SqliteConnection::Access::Alone) && isMarkedOpen(connection);
+}
+
 Error brokenInvariant(const QString& path, const char* invariant)
 {
     return message::cannotUse(path, QLatin1String("an assertion failed: ") + QLatin1String(invariant));
@@ -50,12 +60,15 @@ SqliteFile::~SqliteFile()
 Result<Contents> SqliteFile::open()
 {
     close();
+    m_isDisplaced = false;
     if (const auto locked = lock(); !locked)
         return locked.error();
     const auto attempt = [this]() -> Result<Contents> {
         Contents contents;
         if (const auto made = makeIfMissing(); !made)
             return made.error();
+        if (mayBeOpenUnderOtherName(m_options.path))
+            return message::hasOtherName(m_options.path);
         auto found = inspectReadOnly();
         if (m_options.marksOpen && hasForeignWal(m_options.path, found, m_options.isRestored))
             return message::foreignWal(m_options.path, m_options.path + QStringLiteral("-wal"));
@@ -106,7 +119,8 @@ Result<Ok> SqliteFile::lock()
         return message::noSuchDirectory(info.path());
     if (!directory.isWritable())
         return message::readOnlyDirectory(info.path());
-    auto acquired = FileLock::acquire(m_options.path + QStringLiteral(".lock"), m_options.path);
+    const QString real = info.exists() ? info.canonicalFilePath() : m_options.path; // SQLite follows a symbolic link.
+    auto acquired = FileLock::acquire(real + QStringLiteral(".lock"), m_options.path);
     if (!acquired)
         return acquired.error();
     m_lock = std::move(*acquired);
@@ -180,10 +194,13 @@ Result<Ok> SqliteFile::compareWithWitness(const Inspected& found, std::vector<st
 }
 
 // Copies the write-ahead log into the database without waiting for readers. False if one of them held part of it back.
-Result<bool> SqliteFile::checkpoint()
+Result<bool> SqliteFile::checkpoint(const std::string& mode)
 {
-    Statement query(*m_connection, "PRAGMA wal_checkpoint(PASSIVE)");
-    if (!query.next())
+    Statement query(*m_connection, "PRAGMA wal_checkpoint(" + mode + ')');
+    const bool hasRun = query.next();
+    if (m_files)
+        m_files->noteCheckpoint();
+    if (!hasRun)
         return query.failure() ? Result<bool>(*query.failure()) : false;
     enum Column { IsBusy, PagesInLog, PagesCopied };
     return query.number(IsBusy) == 0 && query.number(PagesInLog) == query.number(PagesCopied);
@@ -210,7 +227,7 @@ void SqliteFile::makeFilesPrivate() const
 {
     const QString database = QFileInfo(m_options.path).canonicalFilePath();
     for (const QString& file : {database, QString(database + QStringLiteral("-wal")), QString(database + QStringLiteral("-shm")),
-                                QString(m_options.path + QStringLiteral(".lock")), m_witness->path()})
+                                QString(database + QStringLiteral(".lock")), m_witness->path()})
         makePrivate(file);
 }
 
@@ -244,8 +261,10 @@ Result<Ok> SqliteFile::openForWriting(int format)
             QCoreApplication::translate("raft::storage", "this file system does not support a write-ahead log"));
     QStringList statements{
         QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA wal_autocheckpoint = 0"),
-        QStringLiteral("PRAGMA fullfsync = ON"), // On macOS, a plain fsync leaves the data in the drive's cache.
-        QStringLiteral("PRAGMA secure_delete = FAST"), // by Debian's default, compaction would rewrite every freed page
+        // On macOS, this keeps a checkpoint ahead of later writes. Apple's SQLite makes it a mere barrier, so transact()
+        // flushes the drive's cache itself.
+        QStringLiteral("PRAGMA checkpoint_fullfsync = ON"),
+        m_options.overwritesDeleted ? QStringLiteral("PRAGMA secure_delete = ON") : QStringLiteral("PRAGMA secure_delete = FAST"),
         QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
     if (m_options.maxPages > 0)
         statements += QStringLiteral("PRAGMA max_page_count = %1").arg(m_options.maxPages);
@@ -255,7 +274,7 @@ Result<Ok> SqliteFile::openForWriting(int format)
     }
     if (const auto durable = makeContentsDurable(); !durable)
         return durable.error();
-    m_guard = std::make_unique<WalGuard>(m_options.path);
+    m_files = std::make_unique<OpenFiles>(m_options.path);
     m_pagesSinceCheckpoint = 0;
     m_writer = std::make_unique<DatabaseWriter>(*m_connection);
     m_slices = std::make_unique<SlicedWriter>(*m_connection, *m_writer, format > schema::formatWithoutLeftovers);
@@ -304,12 +323,38 @@ Result<Ok> SqliteFile::transact(const std::function<Result<Ok>()>& change)
         done = change();
     if (done)
         done = m_writer->commit();
+    if (done && !m_files->flushLog())
+        done = message::cannotUse(m_options.path, message::systemReason(errno));
     if (!done) {
         m_writer->rollBack();
         m_slices.reset();
         m_writer.reset(); // never retried: see Disk::Handlers::failed
     }
-    return done;
+    const auto inPlace = checkPlace();
+    return inPlace ? done : inPlace;
+}
+
+Result<Ok> SqliteFile::checkPlace()
+{
+    std::optional<QString> displaced = m_witness->isOverwritten() ? m_witness->path() : m_files->findOverwritten();
+    if (displaced) { // The bytes are another's now, so close() must not write over them.
+        sqlite3_db_config(m_connection->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+        m_isMarked = false;
+    } else {
+        displaced = m_files->findUnlinked();
+    }
+    if (!displaced && m_witness->isUnlinked())
+        displaced = m_witness->path();
+    m_isDisplaced = displaced.has_value();
+    return displaced ? Result<Ok>(message::displaced(*displaced)) : Ok{};
+}
+
+Result<bool> SqliteFile::scrub()
+{
+    sqlite3_busy_timeout(m_connection->handle(), 0); // Requests must not wait for a reader.
+    auto isEmpty = checkpoint("TRUNCATE");
+    sqlite3_busy_timeout(m_connection->handle(), SqliteConnection::patienceMs);
+    return isEmpty;
 }
 
 Result<Ok> SqliteFile::setNotes(const std::string& notes)
@@ -432,7 +477,7 @@ void SqliteFile::close()
         (void)m_connection->execute(QStringLiteral("DELETE FROM meta WHERE key = 'open'"));
     m_slices.reset();
     m_writer.reset();
-    m_guard.reset();
+    m_files.reset();
     m_connection.reset();
     m_witness.reset();
     m_lock.reset();

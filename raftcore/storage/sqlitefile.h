@@ -4,8 +4,8 @@
 #include "raftcore/storage/databasereader.h"
 #include "raftcore/storage/disk.h"
 #include "raftcore/storage/filelock.h"
+#include "raftcore/storage/openfiles.h"
 #include "raftcore/storage/slicedwriter.h"
-#include "raftcore/storage/walguard.h"
 #include "raftcore/storage/witness.h"
 
 #include <memory>
@@ -28,6 +28,8 @@ struct SqliteFileOptions {
     bool isRestored = false; // the file is an older copy, so the node recovers on it
     bool isAlone = false;    // it knows no member from which it could recover, so `rejoining` changes no file that is there
     bool isPrivate = false;  // its files are for their owner alone, also those that were there
+    bool overwritesDeleted = false; // It writes zeros over the entries and snapshots that it drops.
+    bool checksWhileIdle = false;   // Its thread calls checkPlace() once a second, and not only after a write.
 };
 
 // The file of one node: opened with suspicion, written in whole transactions. Belongs to one thread, the one
@@ -49,6 +51,11 @@ public:
     Result<Ok> writeSlice();
     // Carries the write-ahead log over into the database when it has grown long. True when it did.
     Result<bool> checkpointIfLong();
+    // Fails if another program has deleted, moved or replaced one of its files. Every write ends with this check.
+    Result<Ok> checkPlace();
+    bool isDisplaced() const { return m_isDisplaced; } // That check has failed since the last open().
+    // Empties the write-ahead log, which holds older versions of pages. False if a reader has prevented that.
+    Result<bool> scrub();
     void close();
 
     Result<Ok> erase(); // closes it; the next open() makes an empty one with another id
@@ -73,7 +80,7 @@ private:
     Result<Ok> compareWithWitness(const Inspected& found, std::vector<std::string>& remarks) const;
     Result<Ok> openForWriting(int format);
     Result<Ok> transact(const std::function<Result<Ok>()>& change);
-    Result<bool> checkpoint();
+    Result<bool> checkpoint(const std::string& mode = "PASSIVE");
     Result<Ok> makeContentsDurable();
     void makeFilesPrivate() const;
     Result<Ok> markOpen();
@@ -85,7 +92,7 @@ private:
     SqliteFileOptions m_options;
     std::unique_ptr<FileLock> m_lock;
     std::unique_ptr<SqliteConnection> m_connection;
-    std::unique_ptr<WalGuard> m_guard;
+    std::unique_ptr<OpenFiles> m_files;
     std::unique_ptr<DatabaseWriter> m_writer; // after the connection: goes first
     std::unique_ptr<SlicedWriter> m_slices;   // there whenever m_writer is
     std::unique_ptr<Witness> m_witness;
@@ -94,6 +101,7 @@ private:
     std::size_t m_pagesSinceCheckpoint = 0; // estimated
     std::size_t m_bytesSinceSlice = 0;
     bool m_isMarked = false;
+    bool m_isDisplaced = false;
 };
 
 } // namespace raft::storage

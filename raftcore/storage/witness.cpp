@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/witness.h"
 
+#include "raftcore/platform/descriptors.h"
 #include "raftcore/storage/checksum.h"
+#include "raftcore/storage/databasereader.h"
 
 #include <QFileInfo>
 #include <QList>
@@ -15,15 +17,34 @@ QString withoutExtension(const QString& path)
     return info.path() + u'/' + info.completeBaseName();
 }
 
+// Whether `witness` is that of `database`. A lock of SQLite would end if we opened that file ourselves.
+bool isWitnessOf(const Witness& witness, const QString& database)
+{
+    SqliteConnection connection(database);
+    if (!QFileInfo(database).isFile() || !connection.open(SqliteConnection::Access::Alone))
+        return false;
+    const auto meta = readMeta(connection);
+    return meta && witness.writesOf(meta->disk);
+}
+
 } // namespace
 
 // Only the extension "db" is left out, so that "log.1" and "log.2" have a witness each. Releases up to 0.9.0 left out any
 // extension. Such a witness counts until open() renames it.
+//
+// "raft" and "raft.db" would share "raft.witness". It stays with the one that has it, and the other gets a longer name.
 Witness::Witness(const QString& databasePath)
 {
     const QString stem = withoutExtension(databasePath), ending = QStringLiteral(".witness");
-    m_ownPath = (databasePath.endsWith(u".db") ? stem : databasePath) + ending;
-    const bool hasFormerName = !QFile::exists(m_ownPath) && QFile::exists(stem + ending) && !QFile::exists(stem + QStringLiteral(".db"));
+    const bool isDb = databasePath.endsWith(u".db");
+    const QString twin = isDb ? stem : databasePath + QStringLiteral(".db");
+    const QString longerPath = databasePath + QStringLiteral("-own") + ending;
+    m_ownPath = (isDb ? stem : databasePath) + ending;
+    m_file.setFileName(m_ownPath);
+    if (QFile::exists(longerPath) || isWitnessOf(*this, twin))
+        m_ownPath = longerPath;
+    const bool hasFormerName = !QFile::exists(path()) && m_ownPath != longerPath && QFile::exists(stem + ending)
+        && !QFile::exists(stem + QStringLiteral(".db"));
     m_file.setFileName(hasFormerName ? stem + ending : m_ownPath);
 }
 
@@ -70,8 +91,19 @@ void Witness::open(const std::string& diskId)
 
 void Witness::write(std::uint64_t writes)
 {
-    if (m_file.isOpen() && m_file.seek(0))
-        m_file.write(text(m_diskId, writes));
+    m_written = text(m_diskId, writes);
+    if (!m_file.isOpen() || !m_file.seek(0) || m_file.write(m_written) != m_written.size())
+        m_written.clear();
+}
+
+bool Witness::isUnlinked() const
+{
+    return m_file.isOpen() && !platform::isAtPath(m_file.handle(), path().toStdString());
+}
+
+bool Witness::isOverwritten()
+{
+    return !m_written.isEmpty() && m_file.seek(0) && m_file.read(m_written.size()) != m_written;
 }
 
 } // namespace raft::storage

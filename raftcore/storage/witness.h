@@ -30,7 +30,8 @@ public:
     std::optional<std::uint64_t> writesOf(const std::string& diskId) const; // none unless it is valid, and of that disk
     void open(const std::string& diskId); // from here on it can be written
     void write(std::uint64_t writes); // best effort: a witness that cannot be written says less, never more
-    void close() { m_file.close(); }
+    bool isUnlinked() const; // These two are as in OpenFiles.
+    bool isOverwritten();
 
 private:
     static QByteArray text(const std::string& diskId, std::uint64_t writes);
@@ -38,6 +39,7 @@ private:
     QString m_ownPath;
     QFile m_file;
     std::string m_diskId;
+    QByteArray m_written; // empty if that has failed
 };
 
 } // namespace raft::storage

@@ -53,6 +53,7 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         if (in.has(BodyKey::Verdict) && !disks.verdict)
             in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
         disks.packs = in.flagOrFalse(BodyKey::Packs);
+        disks.isNew = in.flagOrFalse(BodyKey::New);
         disks.declines = in.flagOrFalse(BodyKey::Declines);
         disks.isOfEarlierRelease = !in.flagOrFalse(BodyKey::Keeps) || !in.flagOrFalse(BodyKey::Reminders);
         if (in.has(BodyKey::Own))

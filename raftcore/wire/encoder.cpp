@@ -242,6 +242,8 @@ public:
             flag(R"(,"fixed":)", true);
         if (m.packs)
             flag(R"(,"packs":)", true);
+        if (m.isNew)
+            flag(R"(,"new":)", true);
         if (m.declines)
             flag(R"(,"declines":)", true);
         if (m.provesAfter)

@@ -126,6 +126,7 @@ struct Disks {
     bool isOfEarlierRelease = false; // than 0.9.0
     std::optional<Machine> machine{};
     bool packs = false; // The sender reads packed fragments.
+    bool isNew = false; // As far as the sender knows, its cluster has never run.
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 

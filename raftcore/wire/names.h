@@ -22,9 +22,9 @@ enum class BodyKey : std::uint8_t {
     LastIncludedTerm, Configuration, ConfigurationIndex, Offset, Total, Crc, Done, Data, DataBase64, Mode, Query,
     QueryBase64, Hash, Numbers, Readmits, Rejoining, Abstains, Stream, Number, First, Next, Known,
     Clock, Asks, Refuses, Founders, Mark, Seen, History, Verdict, Declines, ProvesAfter, Past, Keeps,
-    Reminders, Resent, Own, Fixed, After, FirstTerm, Packs
+    Reminders, Resent, Own, Fixed, After, FirstTerm, Packs, New
 };
-inline constexpr std::array<std::string_view, 72> bodyNames{
+inline constexpr std::array<std::string_view, 73> bodyNames{
     "type", "term", "candidate_id", "last_log_index", "last_log_term", "vote_granted", "pre", "transfer", "leader",
     "leader_id", "success", "request", "op", "prev_log_index", "prev_log_term", "match_index", "conflict_index",
     "conflict_term", "leader_commit", "round", "from", "to", "ok", "class", "last_index", "result",
@@ -32,7 +32,7 @@ inline constexpr std::array<std::string_view, 72> bodyNames{
     "configuration", "configuration_index", "offset", "total", "crc", "done", "data", "data_base64", "mode", "query",
     "query_base64", "hash", "numbers", "readmits", "rejoining", "abstains", "stream", "number", "first", "next",
     "known", "clock", "asks", "refuses", "founders", "mark", "seen", "history", "verdict", "declines",
-    "proves_after", "past", "keeps", "reminders", "resent", "own", "fixed", "after", "first_term", "packs"};
+    "proves_after", "past", "keeps", "reminders", "resent", "own", "fixed", "after", "first_term", "packs", "new"};
 
 enum class EntryKey : std::uint8_t {
     Term, Type, Client, ClientBase64, Serial, Data, DataBase64, More, Session, Acknowledged

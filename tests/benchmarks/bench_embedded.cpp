@@ -120,7 +120,7 @@ int main(int argc, char** argv)
     const QHostAddress ownHost(isFar ? QStringLiteral("10.0.0.1") : QStringLiteral("127.0.0.1"));
     const QHostAddress otherHost = isFar ? QHostAddress(QStringLiteral("10.0.0.2")) : ownHost;
     raft::NodeOptions options;
-    options.key = "benchmark";
+    options.key = "the key of a benchmark";
     for (const QString& port : arguments.mid(3, 3))
         options.members.emplace(raft::NodeId::numbered(options.members.size() + 1),
                                 raft::UdpAddress{otherHost, port.toUShort()});

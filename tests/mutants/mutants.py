@@ -262,6 +262,20 @@ MUTANTS = [
     ("a file takes any state machine", N + "operations/machinechoice.cpp", "roster.hasOwnMachine() == !isOwn;", "false;"),
     ("the first member fixes the choice of a machine", N + "operations/machinechoice.cpp", "matters() && hasMajority() &&", "matters() &&"),
     ("a snapshot without the kept entries is accepted", N + "operations/machinechoice.cpp", "if (mustBeWhole &&", "if (mustBeWhole && false &&"),
+    ("a node runs on without its files", N + "embedded/embeddednode.cpp",
+     "failed(areFilesLost ? OperatorLog::withRescue(error) : error);", "(void)error;"),
+    ("a node without its files cannot be rescued", N + "embedded/embeddednode.cpp", "m_hasLostFiles = areFilesLost;", ""),
+    ("a majority of empty founders founds a cluster", N + "peers/peersreceiving.cpp", "if (!awaitedFounders().empty())", "if (false)"),
+    ("an unknown founder votes at once", N + "peers/peersreceiving.cpp", "recoverIfUnknown(now, envelope.src, disks);", ""),
+    ("the only founder of a grown cluster starts without joins", N + "embedded/embeddednode.cpp", "if (founders() == alone &&", "if (false &&"),
+    ("a subscriber runs on the node's thread", N + "embedded/feed.cpp",
+     "    m_bytes += memoryOf(batch);\n", "    return (void)exceptionOf([&] { m_receiver(batch); });\n"),
+    ("a subscriber's exception is not caught", N + "embedded/feed.cpp",
+     "exceptionOf([&] { m_receiver(next); });", "(m_receiver(next), std::nullopt);"),
+    ("a subscriber goes on after its exception", N + "embedded/feed.cpp", "    if (thrown) {", "    if (false) {"),
+    ("a node goes on after its state machine has thrown", N + "embedded/embeddednode.cpp", "    if (thrown)\n", "    if (false)\n"),
+    ("a trimmed entry stays in the file", N + "embedded/embeddednodefile.cpp", "m_replica->takeSnapshot(m_now, *this);", ""),
+    ("a backup has the trimmed entries", N + "embedded/embeddednodefile.cpp", "m_choice->allowsSnapshots() ?", "false ?"),
     ("the window ignores a growing queue", N + "peers/sendwindow.cpp", "    if (isFull) {", "    if (isFull && false) {"),
     ("the window ignores losses", N + "peers/sendwindow.cpp", "    const bool isQueueFull =", "    if (round > 0)\n        return;\n    const bool isQueueFull ="),
 ]
@@ -305,7 +319,7 @@ def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
     own_test = {"machinechoice": "mixedoptions_test", "sendwindow": "catchingup_test",
-                "forwardedrequests": "ordering_test"}.get(stem)
+                "forwardedrequests": "ordering_test", "embeddednodefile": "trimming_test"}.get(stem)
     if own_test:
         yield own_test, own_test, [], 300
         return

@@ -39,8 +39,8 @@ Result<Ok> check(const LiveOptions& options)
 // Qt aborts if a new thread finds no descriptor, so this is checked before any node starts.
 Result<Ok> makeRoomFor(std::size_t nodes)
 {
-    // A node has its sockets, its database files, their WalGuard and its disk's thread. The window and the switch need the rest.
-    constexpr std::size_t filesPerNode = 9, otherFiles = 48;
+    // A node has its sockets, its database files, their OpenFiles and its disk's thread. The window and the switch need the rest.
+    constexpr std::size_t filesPerNode = 10, otherFiles = 48;
     const std::size_t needed = nodes * filesPerNode + otherFiles, limit = platform::allowMoreOpenFiles();
     if (needed > limit)
         return text::tooFewFiles(needed, limit);

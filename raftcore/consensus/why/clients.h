@@ -122,9 +122,15 @@ struct NotCommitted { // the range reaches beyond what is known to be committed
     friend bool operator==(const NotCommitted&, const NotCommitted&) = default;
 };
 
-struct BadRequest { // the request itself is wrong
+struct BadRequest { // the request cannot be served as it is
     static constexpr std::string_view code = "bad-request";
+    enum class Cause : std::uint8_t {
+        Invalid, // The request itself is wrong.
+        LogFull, // It can succeed after a trim.
+        Trimmed, // A trim, a snapshot or a restore has removed an entry that it needs.
+    };
     std::string detail;
+    Cause cause = Cause::Invalid; // Recordings leave it out.
     template <class T = BadRequest>
     static constexpr auto fields() { return std::tuple{Field{"detail", &T::detail}}; }
     friend bool operator==(const BadRequest&, const BadRequest&) = default;

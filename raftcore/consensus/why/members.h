@@ -83,6 +83,7 @@ struct TransferEnded { // another leader took over
 
 struct Aborted { // a person or script took it back
     static constexpr std::string_view code = "aborted";
+    std::string exception{}; // what the subscriber has thrown, if that has ended its subscription
     static constexpr auto fields() { return std::tuple<>{}; }
     friend bool operator==(const Aborted&, const Aborted&) = default;
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // A node never applies the entries of a snapshot one by one, so it cannot see whether its own batch is among them. It
 // asks the other members, which have applied them (RecentBatches). With their answer, it goes on as if it had done so itself.
+//
+// A node that is far behind asks too, after a failover. Its own log would tell only when it has caught up.
 #include "raftcore/node/clients/ownrequests.h"
 #include "raftcore/node/requests/forwardresults.h"
 
@@ -25,13 +27,47 @@ void OwnRequests::noteHidden(const Snapshot& snapshot)
             standing == SessionTable::Standing::New || standing == SessionTable::Standing::Repeated;
         if (tableTells || !(hidesEarlierTry || hidesLastTry))
             continue;
-        const Index from = own.inquiry ? own.inquiry->from : appliedIndex().next();
-        endInquiry(pending);
-        own.inquiry = {from, snapshot.index, requests().newNumber()};
-        m_numbers.emplace(own.inquiry->number, id);
-        m_inquiring.insert(id);
+        beginInquiry(pending, snapshot.index);
         m_inquireAt = Time();
     }
+}
+
+void OwnRequests::beginInquiry(OpenRequest& pending, Index to)
+{
+    std::optional<OwnClient::Inquiry>& inquiry = pending.own().inquiry;
+    const Index from = inquiry ? inquiry->from : appliedIndex().next();
+    endInquiry(pending);
+    inquiry = {from, to, requests().newNumber()};
+    m_numbers.emplace(inquiry->number, pending.id);
+    m_inquiring.insert(pending.id);
+}
+
+void OwnRequests::reviewDoubts()
+{
+    if (knowsLeadersPast()
+        && std::exchange(m_asksAboutEarlierTerms, false)) { // It may be that no member can tell.
+        for (const RequestId id : std::set(m_inquiring)) {
+            if (OpenRequest& pending = *requests().find(id); pending.own().inquiry->to == endOfEarlierTerms)
+                endInquiry(pending);
+        }
+    }
+    if (knowsLeadersPast() || !raft().leader() || now() < m_inquireAt)
+        return;
+    for (const RequestId id : m_ordered) {
+        if (OpenRequest& pending = *requests().find(id);
+            pending.is<stage::Waiting>() && !pending.own().inquiry && isInDoubt(pending)) {
+            beginInquiry(pending, endOfEarlierTerms);
+            m_asksAboutEarlierTerms = true;
+        }
+    }
+}
+
+// If no member tells, or the result is too large to travel, an append waits for this node's log while that makes progress.
+void OwnRequests::noteCatchingUp(bool bySnapshot)
+{
+    OpenRequest* oldest = m_ordered.empty() ? nullptr : requests().find(*m_ordered.begin());
+    if (oldest != nullptr && (bySnapshot || !knowsLeadersPast() || oldest->own().acceptedAt > appliedIndex()))
+        oldest->deadline = now() + options().requestTimeout;
 }
 
 // Under OldBehavior::Unordered, there are no inquiries. If only a snapshot can hold the batch, no wait will tell.
@@ -46,6 +82,8 @@ bool OwnRequests::giveUpIfHidden(OpenRequest& pending)
 // The leader is asked first. It may have restarted or taken a snapshot from another, so later questions go to all members.
 void OwnRequests::inquire()
 {
+    if (isEmbedded())
+        reviewDoubts();
     if (m_inquiring.empty() || now() < m_inquireAt)
         return;
     m_inquireAt = now() + raft().options().electionTimeoutMin;
@@ -77,8 +115,12 @@ void OwnRequests::takeFinding(OpenRequest& pending, const ForwardResult& result)
         const Index end = pending.own().inquiry->to;
         endInquiry(pending);
         const auto* appended = std::get_if<stage::Appended>(&pending.stage);
-        if (isOverwritten(pending) || (appended != nullptr && appended->first <= end))
+        if (end == endOfEarlierTerms) { // No earlier try can ever be committed.
+            pending.own().unansweredTerm = Term();
+            pending.own().copy = {};
+        } else if (isOverwritten(pending) || (appended != nullptr && appended->first <= end)) {
             requests().overwritten(pending, {appliedIndex(), appliedTerm()});
+        }
     }
     if (m_inquiring.empty())
         requests().dispatch();

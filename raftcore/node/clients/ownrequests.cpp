@@ -89,6 +89,10 @@ std::optional<Why> OwnRequests::reasonToRefuse(const AppendRequest& append,
 {
     if (append.entries.empty())
         return why::BadRequest{"the batch holds no entries"};
+    if (append.needsSession && append.session.isZero())
+        return why::SessionUnknown{};
+    if (append.needsSession && append.sessionSerial == 0)
+        return why::BadRequest{"serials begin at 1"};
     const std::uint64_t largest = std::max(request.serial, append.sessionSerial) + append.entries.size();
     if (std::max(largest, append.sessionSerial) >= Index::limit || append.acknowledged >= Index::limit)
         return why::BadRequest{"serials lie below 2^53"};

@@ -44,7 +44,8 @@ public:
     void noteGivenUp(const OpenRequest& pending);
     std::optional<Index> passedAt(const OpenRequest& pending) const;
 
-    // inquiries.cpp: batches that a snapshot may hold
+    // inquiries.cpp: batches that this node cannot see in its own log
+    void noteCatchingUp(bool bySnapshot); // It has got more of the leader's log.
     void noteHidden(const Snapshot& snapshot);
     bool giveUpIfHidden(OpenRequest& pending);
     void inquire();
@@ -91,6 +92,8 @@ private:
     void noteDone(const OpenRequest& pending, Index index);
     std::optional<RequestId> predecessorOf(const OpenRequest& pending) const;
 
+    void beginInquiry(OpenRequest& pending, Index to);
+    void reviewDoubts();
     void takeFinding(OpenRequest& pending, const ForwardResult& result);
     void endInquiry(OpenRequest& pending);
 
@@ -129,6 +132,7 @@ private:
 
     std::set<RequestId> m_inquiring;
     Time m_inquireAt{};
+    bool m_asksAboutEarlierTerms = false; // Some inquiries may end at `endOfEarlierTerms`.
 
     Leadership m_leadership; // as askNewLeader() has seen it last
     NodeId m_heardFrom;      // the last node that spoke as a leader, …

@@ -12,11 +12,10 @@ void OwnRequests::awaitOwnResult(OpenRequest& pending, const ForwardResult& resu
     // The leader may not have appended it again.
     if ((isEmbedded() || requests().isConditional(pending)) && requests().acceptIfDone(pending))
         return;
-    if (!pending.session.isZero())
-        return; // The session table answers when the batch is applied here.
     if (pending.isThroughLog()) {
         pending.own().acceptedAt = result.lastIndex;
-        acceptFromOwnResults(pending, result.lastIndex);
+        if (pending.session.isZero()) // Otherwise the session table answers when the batch is applied here.
+            acceptFromOwnResults(pending, result.lastIndex);
     } else if (!pending.own().lateRead) {
         readLate(pending, {result.lastIndex, result.mode.value_or(ReadMode::ReadIndex)});
         answerLateReads();

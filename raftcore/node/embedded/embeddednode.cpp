@@ -3,6 +3,8 @@
 
 #include "raftcore/consensus/assertions.h"
 #include "raftcore/network/coin.h"
+#include "raftcore/node/embedded/exceptions.h"
+#include "raftcore/node/operations/newcluster.h"
 
 #include <algorithm>
 #include <utility>
@@ -37,6 +39,7 @@ EmbeddedNode::EmbeddedNode(NodeOptions options, Randomness randomness, NodeIo& i
     , m_status(status)
     , m_log(m_options.id, m_options.log)
     , m_keepAlive(m_options, status, m_log)
+    , m_subscriptions(m_log)
 { }
 
 // ---------------------------------------------------------------- starting and stopping
@@ -95,7 +98,18 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     return options;
 }
 
+// The state machine is made here, and gets the committed entries.
 Result<Ok> EmbeddedNode::start(storage::Contents contents)
+{
+    Result<Ok> begun = Ok{};
+    if (const auto thrown = exceptionOf([&] { begun = begin(std::move(contents)); }))
+        failed(OperatorLog::threw(*thrown));
+    if (m_failure && m_replica && !m_isStopped)
+        stop(why::DiskFailed{*m_failure});
+    return m_failure ? Error{*m_failure} : begun;
+}
+
+Result<Ok> EmbeddedNode::begin(storage::Contents contents)
 {
     // A joiner may have the name of an earlier member, whose vote a node with an old configuration would still count.
     // So it recovers, like a node that lost its file.
@@ -110,6 +124,15 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
         return roster.error();
     if (auto conflict = MachineChoice::conflictWith(m_options, *roster, restored.snapshot))
         return Error{std::move(*conflict)};
+    const std::vector alone{m_options.id};
+    const std::optional<Configuration> newest = newestConfiguration(restored.snapshot, restored.log);
+    if (founders() == alone && !m_options.lostFile && newest && newest->members() != alone)
+        return Error{OperatorLog::couldFoundAgain()};
+    // A log that has the entry has all before it too (§5.3), so the node can serve them without a leader.
+    if (const wire::LogPoint noted = roster->history().committed();
+        restored.log.termAt(noted.index) == noted.term)
+        restored.commitIndex = noted.index;
+    m_isFounding = roster->identity().empty() && !holdsData(restored.log);
     ReplicaOptions options = replicaOptions(roster->founders());
     options.logNote = roster->logNote();
     if (!m_options.recordings.isEmpty()) {
@@ -120,8 +143,9 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     }
     // A new or restored disk repeats start counts, and an answer to the earlier start may still be on its way. The
     // numbers of requests, which are all that it names, therefore depend on more than the count.
-    const Incarnation incarnation = restored.incarnation;
-    restored.incarnation = Incarnation(incarnation.value() + crc32(m_randomness.client));
+    m_diskId = contents.diskId;
+    m_incarnation = restored.incarnation;
+    restored.incarnation = Incarnation(m_incarnation.value() + crc32(m_randomness.client));
     m_written = {WriteToken(), restored.currentTerm, restored.votedFor, restored.log.lastIndex()};
     m_wasRecovering = restored.hasForgotten;
     auto machine = std::make_unique<AddressBook>(
@@ -129,11 +153,11 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     const AddressBook& book = *machine;
     ReplicaHost& host = *this;
     const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
-    m_replica.emplace(std::move(options), restored, drawFrom(timeoutSeed, m_options.id, incarnation),
+    m_replica.emplace(std::move(options), restored, drawFrom(timeoutSeed, m_options.id, m_incarnation),
                       std::move(machine));
     m_peers.emplace(
         Peers::Parts{m_options, m_io, *m_replica, host, book, m_keepAlive, m_recorder, m_log, m_failure},
-        std::move(*roster), incarnation, m_randomness.seed);
+        std::move(*roster), m_incarnation, m_randomness.seed);
     m_administrator.emplace(*m_replica, host, *m_peers, m_randomness.client, m_options.requestTimeout,
                             [this](std::uint64_t serial, const Answer& outcome) {
                                 answer(m_randomness.client, serial, outcome);
@@ -147,10 +171,8 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     followIdentity();
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
-    if (m_failure) {
-        stop(why::DiskFailed{*m_failure});
+    if (m_failure)
         return Error{*m_failure};
-    }
     m_peers->logChanged(); // the snapshot is restored only now
     reportOptions(contents.isNew);
     handle([] { });
@@ -163,15 +185,14 @@ void EmbeddedNode::reportOptions(bool isFileNew)
         m_log.restoredFileTaken();
     else if (m_options.lostFile && !isFileNew && !m_replica->raft().hasForgotten())
         m_log.lostFileIgnored();
-    const bool hasGrown = m_replica->raft().configuration().members().size() > 1;
-    if (founders().size() == 1 && (hasGrown || m_peers->roster().wasRestored()))
-        m_log.couldFoundAgain();
 }
 
 void EmbeddedNode::shutDown()
 {
-    if (m_replica && !m_isStopped)
-        stop(why::Shutdown{});
+    if (!isAlive())
+        return;
+    m_peers->storeCommit();
+    stop(why::Shutdown{});
 }
 
 void EmbeddedNode::stop(Why why)
@@ -184,6 +205,7 @@ void EmbeddedNode::stop(Why why)
     publishStatus(false);
     m_subscriptions.endAll(why::NodeStopped{});
     m_recorder.stop(std::move(why));
+    reviewShutDown();
 }
 
 // ---------------------------------------------------------------- around each input
@@ -197,16 +219,20 @@ void EmbeddedNode::handle(const Input& input)
     if (!std::exchange(m_owesSettling, false))
         m_inputBeganAt = m_now + m_lostTime;
     m_keepAlive.beginInput(m_inputBeganAt);
-    // A lease rests on a clock that never stood still (dissertation §6.4.1).
-    if (std::exchange(m_hasLostTime, false) && isAlive())
-        m_replica->loseLease(m_now, *this);
-    if (isAlive())
-        input();
-    if (isAlive() && !m_owesSettling)
-        settle();
+    const std::optional<std::string> thrown = exceptionOf([&] {
+        // A lease rests on a clock that never stood still (dissertation §6.4.1).
+        if (std::exchange(m_hasLostTime, false) && isAlive())
+            m_replica->loseLease(m_now, *this);
+        if (isAlive())
+            input();
+        if (isAlive() && !m_owesSettling)
+            settle();
+    });
+    if (thrown)
+        failed(OperatorLog::threw(*thrown));
     if (isAlive())
         return;
-    // After a failed write or assertion, the state of the node is unknown. It stops and does not try again.
+    // After a failed write or assertion, or an exception, the state of the node is unknown. It stops and does not try again.
     stop(why::DiskFailed{*m_failure});
     if (m_options.failed)
         m_options.failed(*m_failure);
@@ -225,17 +251,18 @@ void EmbeddedNode::settle()
     tendLog();
     if (m_forcing)
         pursueForcedRecovery();
-    m_health->review(m_now, m_now + m_lostTime - m_inputBeganAt + std::exchange(m_callbackTime, {}));
+    m_health->review(m_now, m_now + m_lostTime - m_inputBeganAt);
     m_peers->serve(m_now);
     publishStatus(true);
     m_recorder.flush();
     reportChanges();
     arm(m_subscriptions.deliver(m_replica->committed(), m_replica->raft().log(), m_replica->appliedIndex(),
                                 m_peers->roster().wasRestored() ? m_peers->identity() : std::string_view()));
-    if (m_keepAlive.endInput()) {
-        m_callbackTime = m_io.clock() - m_lostTime - m_now;
+    if (m_administrator->isRemoved())
+        m_subscriptions.endAll(Administrator::removal(), m_replica->appliedIndex());
+    if (m_keepAlive.endInput())
         publishStatus(true);
-    }
+    reviewShutDown();
 }
 
 void EmbeddedNode::followIdentity()
@@ -278,8 +305,9 @@ void EmbeddedNode::tendLog()
         m_now, m_options.plainLog && log.mode() != CommittedLog::Mode::Plain && pursuePlainLog(), *this);
     if (std::exchange(m_notedTrim, log.trimmed()) != log.trimmed())
         m_peers->noteLog();
-    if (!m_isMakingSnapshot && log.isWorthASnapshot())
+    if (!m_isMakingSnapshot && log.owesFirstSnapshot())
         m_replica->takeSnapshot(m_now, *this);
+    eraseTrimmed();
     if (m_dueSnapshot && isAlive() && m_choice->allowsSnapshots())
         beginSnapshot();
     if (const auto lost = m_replica->takeLoss())
@@ -296,6 +324,8 @@ void EmbeddedNode::tendLog()
 void EmbeddedNode::reportChanges()
 {
     const Raft& raft = m_replica->raft();
+    if (!m_peers->identity().empty() && std::exchange(m_isFounding, false) && !raft.hasForgotten())
+        m_log.founded(m_peers->identity(), m_options.file);
     if (m_wasRecovering && !raft.hasForgotten())
         m_log.recovered();
     m_wasRecovering = raft.hasForgotten();
@@ -424,9 +454,12 @@ void EmbeddedNode::snapshotStaged(SnapshotPtr snapshot)
     });
 }
 
-void EmbeddedNode::diskFailed(const std::string& error)
+void EmbeddedNode::fail(const std::string& error, bool areFilesLost)
 {
-    handle([&] { failed(error); });
+    handle([&] {
+        m_hasLostFiles = areFilesLost;
+        failed(areFilesLost ? OperatorLog::withRescue(error) : error);
+    });
 }
 
 // ---------------------------------------------------------------- inputs from the user
@@ -439,15 +472,18 @@ void EmbeddedNode::submit(std::vector<ClientRequest> requests)
         const auto end = std::ranges::next(first, perStep, requests.end());
         std::vector<ClientRequest> some(std::make_move_iterator(first), std::make_move_iterator(end));
         first = end;
+        std::ranges::transform(some, std::back_inserter(m_submitting), &ClientRequest::serial);
         handle([&] {
             for (std::size_t k = 0; m_recorder.isOn() && k < some.size(); ++k) {
                 limitNumbers(some[k]);
                 m_recorder.requested(some[k]);
             }
-            m_replica->submit(m_now, std::exchange(some, {}), *this);
+            m_replica->submit(m_now, std::move(some), *this);
         });
-        for (const ClientRequest& untaken : some)
-            m_io.answer(untaken.serial, RequestRejected{why::NodeDown{}});
+        // A node that stops answers all that it has taken.
+        for (std::size_t k = 0; !isAlive() && k < m_submitting.size(); ++k)
+            m_io.answer(m_submitting[k], RequestRejected{why::NodeDown{}});
+        m_submitting.clear();
     }
 }
 
@@ -459,29 +495,17 @@ void EmbeddedNode::administer(std::uint64_t serial, const AdminOrder& order)
     handle([] { });
 }
 
-void EmbeddedNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver,
-                             Subscriptions::Backlog backlog)
+void EmbeddedNode::subscribe(std::uint64_t id, Index from, std::shared_ptr<Feed> feed)
 {
     if (!isAlive())
-        return receiver(RequestRejected{why::NodeDown{}});
-    m_subscriptions.add(id, from, std::move(receiver), std::move(backlog));
+        return feed->end(why::NodeDown{});
+    m_subscriptions.add(id, from, std::move(feed));
     handle([] { });
 }
 
 void EmbeddedNode::unsubscribe(std::uint64_t id)
 {
     handle([&] { m_subscriptions.end(id, why::Aborted{}); });
-}
-
-void EmbeddedNode::runCallbacks(const std::function<void()>& callbacks)
-{
-    bool haveRun = false;
-    handle([&] {
-        haveRun = true;
-        callbacks();
-    });
-    if (!haveRun)
-        callbacks();
 }
 
 void EmbeddedNode::takeSnapshot()

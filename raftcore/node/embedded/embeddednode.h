@@ -34,7 +34,9 @@ public:
     KeepAlive& keepAlive() { return m_keepAlive; }
 
     Result<Ok> start(storage::Contents contents); // once, first
-    void shutDown();                              // answers what is still asked
+    // Calls `ready` when the file is rid of the entries that were trimmed so far, or when that takes too long.
+    void prepareShutDown(std::function<void()> ready);
+    void shutDown(); // answers what is still asked
 
     // From the world.
     void receive(std::string_view datagram, const UdpAddress& from);
@@ -43,18 +45,19 @@ public:
     void durable(WriteToken token);
     void notesStored();
     void snapshotStaged(SnapshotPtr snapshot);
-    void diskFailed(const std::string& error);
+    void fail(const std::string& error, bool areFilesLost = false); // The disk or a snapshot has failed.
 
     // From the user.
     void submit(std::vector<ClientRequest> requests);
     void administer(std::uint64_t serial, const AdminOrder& order);
-    void subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver,
-                   Subscriptions::Backlog backlog = {});
+    void subscribe(std::uint64_t id, Index from, std::shared_ptr<Feed> feed);
     void unsubscribe(std::uint64_t id);
     void takeSnapshot();
     void forceRecovery();
-    void runCallbacks(
-        const std::function<void()>& callbacks); // as an input, so that a stall is noticed and bridged
+    // Returns a function that any thread may call. It gives what a backup must hold, without the entries that were trimmed.
+    // The node must run, or have lost its files.
+    Result<std::function<storage::Contents()>> backUpLater() const;
+    bool hasLostFiles() const { return m_hasLostFiles; }
 
 private:
     // embeddednodehost.cpp: what the replica asks for
@@ -75,6 +78,11 @@ private:
     void noteBroken(const char* condition); // for RAFT_ASSERT
     void publishStatus(bool withFollowers);
 
+    // embeddednodefile.cpp: what its file must hold, and must not
+    void eraseTrimmed();
+    void reviewShutDown();
+
+    Result<Ok> begin(storage::Contents contents);
     std::vector<NodeId> founders() const;
     ReplicaOptions replicaOptions(const std::vector<NodeId>& founders) const;
     bool isAlive() const { return m_replica && !m_failure && !m_isStopped; }
@@ -109,6 +117,12 @@ private:
         bool isRepeated = false; // the previous start had it too
     };
 
+    struct ShutDown { // that waits for eraseTrimmed()
+        Index trimmed;
+        Time deadline{};
+        std::function<void()> ready;
+    };
+
     NodeOptions m_options;
     Randomness m_randomness;
     NodeIo& m_io;
@@ -124,18 +138,25 @@ private:
     std::optional<MachineChoice> m_choice;
     std::optional<Forcing> m_forcing;
     std::optional<std::string> m_failure; // why it must not go on
+    bool m_hasLostFiles = false;
     bool m_isStopped = false;
-    bool m_owesSettling = false; // until receivedAll()
+    std::optional<ShutDown> m_shutDown;
+    std::string m_diskId; // These two are as in its file.
+    Incarnation m_incarnation;
+    std::vector<std::uint64_t> m_submitting; // the serials of the present input that have no answer yet
+    bool m_owesSettling = false;             // until receivedAll()
     Written m_written;
     bool m_isMakingSnapshot = false, m_owesSnapshot = false;
     std::function<SnapshotPtr()> m_dueSnapshot; // It waits until MachineChoice allows it.
     Time m_nextPlainLogRequest{};
     Index m_notedTrim;
+    Index m_erased;                 // The writes so far leave no entry up to here in the file.
+    std::optional<Time> m_erasedAt; // when a trim last asked for a snapshot
 
     // What the user was last told.
     std::optional<NodeId> m_leader;
     Term m_leaderTerm;
-    bool m_wasRecovering = false, m_wasMember = false, m_hasReportedStore = false;
+    bool m_wasRecovering = false, m_wasMember = false, m_hasReportedStore = false, m_isFounding = false;
     std::optional<std::uint64_t> m_publishedAddresses; // their version; none: the members have changed
 
     // The node's time is the clock's, less what readClock() has given away.
@@ -143,7 +164,6 @@ private:
     bool m_hasLostTime = false;
     Time m_now{}, m_receivedAt{};
     Time m_inputBeganAt{};                          // by the clock
-    Duration m_callbackTime{};                      // that the last input took after its review
     std::optional<Time> m_armed;                    // when it expects to be woken
     std::array<std::optional<Time>, 5> m_deadlines; // by Timer
 };

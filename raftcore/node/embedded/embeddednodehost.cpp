@@ -92,7 +92,7 @@ void EmbeddedNode::applied(Index index, Term term, std::uint64_t hash,
         m_peers->appliedNoOp(entry);
         followIdentity(); // before the next entry is applied
     } else if (isAdminEntry(entry)) {
-        m_administrator->applied(index, entry);
+        m_administrator->applied(m_now, index, entry);
     }
 }
 
@@ -117,11 +117,15 @@ void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const
 {
     if (m_administrator->isOwnClient(client))
         return m_administrator->answer(serial, answer);
+    std::erase(m_submitting, serial);
+    if (std::holds_alternative<RequestAccepted>(answer))
+        m_administrator->noteAccepted(m_now, serial);
     m_recorder.answered(serial, answer);
     publishStatus(false); // whoever has the answer must find a status that is at least as new
     const auto* rejected = std::get_if<RequestRejected>(&answer);
     const auto* unknown = rejected != nullptr ? std::get_if<why::SessionUnknown>(&rejected->reason) : nullptr;
-    if (unknown != nullptr && unknown->session <= m_peers->roster().restoredAt())
+    if (unknown != nullptr && !unknown->session.isZero()
+        && unknown->session <= m_peers->roster().restoredAt())
         return m_io.answer(serial,
                            RequestRejected{why::SessionUnknown{unknown->session, true}, rejected->kind});
     m_io.answer(serial, answer);
@@ -133,6 +137,7 @@ void EmbeddedNode::answerRange(const std::string& client, std::uint64_t serial, 
     const Answer withoutEntries = RequestAccepted{{}, last, {}};
     if (m_administrator->isOwnClient(client))
         return m_administrator->answer(serial, withoutEntries);
+    std::erase(m_submitting, serial);
     m_recorder.answered(serial, withoutEntries);
     publishStatus(false);
     m_io.answerRange(serial, std::move(read));
@@ -141,7 +146,10 @@ void EmbeddedNode::answerRange(const std::string& client, std::uint64_t serial, 
 void EmbeddedNode::publishStatus(bool withFollowers)
 {
     if (!isAlive())
-        return m_status.update([](NodeStatus& status) { status = {}; });
+        return m_status.update([this](NodeStatus& status) {
+            status = {};
+            status.hasLostFiles = m_hasLostFiles;
+        });
     const Raft& raft = m_replica->raft();
     const Addresses& known = m_peers->addresses();
     const bool haveMembersChanged = m_publishedAddresses != m_peers->addressesVersion();

@@ -26,6 +26,7 @@ public:
     virtual void writeNotes(const std::string& notes) = 0; // then notesStored()
     // Calls `make` on any thread, puts the snapshot's data on the disk, and then calls snapshotStaged().
     virtual void makeSnapshot(std::function<SnapshotPtr()> make) = 0;
+    virtual void scrub() = 0; // see storage::Disk::scrub()
 
     virtual void answer(std::uint64_t serial, const Answer& answer) = 0;
     virtual void answerRange(std::uint64_t serial,

@@ -1,27 +1,23 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/embedded/feed.h"
+#include "raftcore/node/operations/operatorlog.h"
 #include "raftcore/node/replica/committedlog.h"
 
-#include <functional>
 #include <map>
 
 namespace raft {
 
-// Hands committed entries to subscribers, in order and once each. Every subscription ends with one rejection.
+// Puts committed entries into the subscribers' feeds, in order and once each.
 class Subscriptions {
 public:
-    using Receiver = std::function<void(const Answer&)>;
-    // The bytesOf() of the batches that a subscriber has not begun to work on. Call deliver() when it has fallen.
-    using Backlog = std::function<std::size_t()>;
+    explicit Subscriptions(OperatorLog& log) : m_log(log) { }
 
-    static constexpr std::size_t batchBytes = 256U << 10U; // of its values, so that no callback takes long
-    static constexpr std::size_t farBehindBytes = 1U << 20U;
-    static std::size_t bytesOf(const RequestAccepted& batch); // about what it takes in memory
-
-    void add(std::uint64_t id, Index from, Receiver receiver, Backlog backlog);
+    void add(std::uint64_t id, Index from, std::shared_ptr<Feed> feed);
     void end(std::uint64_t id, const Why& reason);
-    void endAll(const Why& reason);
+    // Ends those that have got the entries up to `last`, or all.
+    void endAll(const Why& reason, Index last = {});
     // Delivers a few batches to each subscriber. True if one of them can take more.
     // `restoredAs` is the identity of a cluster that a restore has made, and otherwise empty.
     bool deliver(const CommittedLog& committed, const Log& log, Index applied, std::string_view restoredAs);
@@ -29,8 +25,7 @@ public:
 private:
     struct Subscriber {
         Index next;
-        Receiver receiver;
-        Backlog backlog;                        // null: it never has one
+        std::shared_ptr<Feed> feed;
         std::optional<Index> compactedBefore{}; // It has asked for all that was left up to here.
     };
 
@@ -38,6 +33,7 @@ private:
     static std::optional<RequestAccepted> nextBatch(Subscriber& subscriber, const CommittedLog& committed,
                                                     const Log& log, Index applied);
 
+    OperatorLog& m_log;
     std::map<std::uint64_t, Subscriber> m_subscribers;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/embedded/udpnode.h"
 
+#include "raftcore/node/embedded/exceptions.h"
 #include "raftcore/platform/sockets.h"
 #include "raftcore/storage/memorydisk.h"
 #include "raftcore/storage/messages.h"
@@ -66,6 +67,8 @@ UdpNode::~UdpNode()
             thread->join();
     }
     m_node.shutDown();
+    if (m_disk)
+        m_disk->close();
 }
 
 std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
@@ -81,7 +84,7 @@ std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
     file.isRestored = options.restoredFile;
     file.isAlone = options.members.size() == 1;
     file.notes = m_node.firstNotes();
-    file.compactsInSlices = file.marksOpen = file.isPrivate = true;
+    file.compactsInSlices = file.marksOpen = file.isPrivate = file.overwritesDeleted = file.checksWhileIdle = true;
     return std::make_unique<storage::SqliteDisk>(std::move(file));
 }
 
@@ -94,7 +97,7 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
     m_keepAliveThread = std::thread(&UdpNode::keepAlive, this, platform::duplicateSocket(static_cast<int>(m_port.descriptor())));
     m_disk = makeDisk();
     m_disk->setHandlers({[this](WriteToken token) { m_node.durable(token); },
-                         [this](WriteToken, const std::string& error) { m_node.diskFailed(error); }});
+                         [this](WriteToken, const std::string& error) { m_node.fail(error, m_disk->isDisplaced()); }});
     m_disk->openLater([this, ready = std::move(ready)](Result<storage::Contents> contents) {
         ready(contents ? m_node.start(std::move(*contents)) : withAdvice(contents.error()));
     });
@@ -154,9 +157,16 @@ void UdpNode::makeSnapshot(std::function<SnapshotPtr()> make)
     if (m_snapshotThread.joinable()) // it has handed over the snapshot before
         m_snapshotThread.join();
     m_snapshotThread = std::thread([this, make = std::move(make)]() mutable {
-        const SnapshotPtr snapshot = std::exchange(make, nullptr)();
+        SnapshotPtr snapshot;
+        const std::optional<std::string> thrown = exceptionOf([&] { snapshot = std::exchange(make, nullptr)(); });
         QMetaObject::invokeMethod(
-            this, [this, snapshot] { m_disk->stage(snapshot, [this, snapshot] { m_node.snapshotStaged(snapshot); }); },
+            this,
+            [this, snapshot, thrown] {
+                if (thrown)
+                    m_node.fail(OperatorLog::threw(*thrown));
+                else
+                    m_disk->stage(snapshot, [this, snapshot] { m_node.snapshotStaged(snapshot); });
+            },
             Qt::QueuedConnection);
     });
 }

@@ -39,6 +39,7 @@ private:
     void write(Persist persist) override { m_disk->write(std::move(persist)); }
     void writeNotes(const std::string& notes) override;
     void makeSnapshot(std::function<SnapshotPtr()> make) override;
+    void scrub() override { m_disk->scrub(); }
     void answer(std::uint64_t serial, const Answer& answer) override { m_answered(serial, answer); }
     void answerRange(std::uint64_t serial, std::function<Answer()> read) override { m_rangeAnswered(serial, std::move(read)); }
 

@@ -45,6 +45,16 @@ Result<Ok> makeKeyFile(const QString& path)
 
 Result<QByteArray> readKeyFile(const QString& path)
 {
+    if (platform::belongsToOtherUser(path.toStdString())) {
+        const QFileInfo info(path);
+        return Error{
+            QCoreApplication::translate(
+                "RaftNode",
+                "%1 belongs to the user %2. Run the node as that user, or with your own home folder.")
+                .arg(storage::message::forPerson(path),
+                     info.owner().isEmpty() ? QString::number(info.ownerId()) : info.owner())
+                .toStdString()};
+    }
     QFile file(path);
     if (file.open(QIODevice::ReadOnly) && platform::isPrivate(file.handle())) {
         constexpr qsizetype digits = 2 * sizeof(KeyWords);

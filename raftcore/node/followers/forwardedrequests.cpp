@@ -47,6 +47,8 @@ void ForwardedRequests::answerFind(const NodeId& from, const Forward& question)
     ForwardResult result;
     result.term = raft().currentTerm();
     result.request = question.request;
+    const bool hasAppliedAll =
+        question.to == endOfEarlierTerms ? appliedTerm() >= question.term : appliedIndex() >= question.to;
     if (const RecentBatches::Batch* batch = m_recent.find(question)) {
         if (wire::encodedResultSize(batch->result)
             > std::max(options().maxResultBytes, 2 * options().maxBatchBytes))
@@ -55,7 +57,7 @@ void ForwardedRequests::answerFind(const NodeId& from, const Forward& question)
         result.lastIndex = batch->last;
         result.result = batch->result;
         putTermOfBatch(result, batch->term);
-    } else if (appliedIndex() >= question.to && m_recent.knowsAll(question)) {
+    } else if (hasAppliedAll && m_recent.knowsAll(question)) {
         result.reason = ForwardResult::notFound;
     } else {
         return;
@@ -168,6 +170,8 @@ void ForwardedRequests::reject(const OpenRequest& ended, const RequestRejected& 
     if (ended.isConfirmed)
         result.mode = ReadMode::ReadIndex;
     putReason(result, rejected.reason);
+    if (const auto* bad = std::get_if<why::BadRequest>(&rejected.reason); bad != nullptr && isEmbedded())
+        result.numbers = {std::to_underlying(bad->cause)};
     reply(ended, std::move(result));
 }
 

@@ -24,13 +24,25 @@ void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& or
             RequestRejected{why::BadMembers{
                 "the address or the id is not valid; an id has 1 to 15 characters, without spaces"}});
     // The leader would act on the order, but this node would never hear of the outcome.
-    const Raft& raft = m_replica.raft();
-    if (isSettled() && !raft.hasForgotten() && !raft.configuration().voters.empty()
-        && !raft.configuration().isMember(raft.id())
-        && adminText(order) != adminText(client::RemoveMember{raft.id()}))
-        return m_answered(serial,
-                          RequestRejected{why::BadMembers{"this node has been removed; ask a member"}});
+    if (isRemoved() && adminText(order) != adminText(client::RemoveMember{m_replica.raft().id()}))
+        return m_answered(serial, RequestRejected{removal()});
     m_asked.push_back({serial, order, now + m_timeout});
+}
+
+bool Administrator::isRemoved() const
+{
+    const Raft& raft = m_replica.raft();
+    return isSettled() && !raft.hasForgotten() && !raft.configuration().voters.empty()
+        && !raft.configuration().isMember(raft.id());
+}
+
+// An order may have waited behind that request.
+void Administrator::noteAccepted(Time now, std::uint64_t serial)
+{
+    for (Asked& asked : m_asked) {
+        if (asked.serial > serial)
+            asked.deadline = now + m_timeout;
+    }
 }
 
 void Administrator::abandon()
@@ -39,9 +51,11 @@ void Administrator::abandon()
         m_answered(asked.serial, RequestRejected{why::NodeStopped{}, RequestRejected::Class::OutcomeUnknown});
 }
 
-void Administrator::applied(Index index, const Entry& entry)
+void Administrator::applied(Time now, Index index, const Entry& entry)
 {
     for (Asked& asked : m_asked) {
+        if (entry.data == progressText(asked.order))
+            asked.deadline = now + m_timeout;
         if (isOwnClient(entry.client) && entry.serial == asked.entrySerial)
             asked.index = index;
         else if (entry.data == completionText(asked.index))
@@ -84,7 +98,8 @@ void Administrator::answer(std::uint64_t serial, const Answer& answer)
 
 std::optional<Time> Administrator::deadline() const
 {
-    return m_asked.empty() ? std::nullopt : std::optional(m_asked.front().deadline);
+    return m_asked.empty() ? std::nullopt
+                           : std::optional(std::ranges::min_element(m_asked, {}, &Asked::deadline)->deadline);
 }
 
 void Administrator::proceed(Time now)
@@ -92,6 +107,9 @@ void Administrator::proceed(Time now)
     lead(now);
     const Raft& raft = m_replica.raft();
     for (auto asked = m_asked.begin(); asked != m_asked.end();) {
+        if (asked->index
+            > m_replica.appliedIndex()) // The entry is committed, and this node is catching up with it.
+            asked->deadline = std::max(asked->deadline, m_replica.grewAt() + m_timeout);
         if (const std::optional<Answer> answer = outcome(now, *asked)) {
             m_answered(asked->serial, *answer);
             asked = m_asked.erase(asked);

@@ -25,8 +25,12 @@ public:
     void append(Time now, std::string text, const std::string& clientSuffix = {}); // an admin entry
     void abandon();                                                                // the node stops
 
+    bool isRemoved() const; // This node knows that its removal is committed.
+    static Why removal() { return why::BadMembers{"this node has been removed; ask a member"}; }
+
     // Called from within the replica.
-    void applied(Index index, const Entry& entry);
+    void noteAccepted(Time now, std::uint64_t serial); // a request of the same user
+    void applied(Time now, Index index, const Entry& entry);
     void observe(const Observation& observation);
     void answer(std::uint64_t serial, const Answer& answer);
 
@@ -62,7 +66,7 @@ private:
         AdminOrder order;
         std::optional<Time> deadline{}; // for beginning it, by Peers::clock()
         Stage stage = Stage::Queued;
-        Time beganAt{};
+        Time beganAt{}, reportedAt{};
         std::optional<Time> dueAt{}; // when its turn came
         bool isCanceled = false;
         bool isNewcomer = false;    // it adds a node that was no member
@@ -89,6 +93,7 @@ private:
     bool keepsMajority(const Task& task) const;
     bool isExpired(const Task& task) const;
     void refuseExpired(Time now);
+    void reportProgress(Time now, Task& task);
     void reportRejection(Time now);
     std::optional<Why> reasonToTakeBack(Time now, const Task& task) const;
     void takeBack(Time now, Task& task, Why reason);

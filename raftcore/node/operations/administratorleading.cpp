@@ -87,8 +87,28 @@ void Administrator::lead(Time now)
         else if (task.rejection)
             reportRejection(now);
         else if (!advance(now, task))
-            return refuseExpired(now);
+            break;
     }
+    if (m_tasks.empty())
+        return;
+    reportProgress(now, m_tasks.front());
+    refuseExpired(now);
+}
+
+// The node that asked cannot see the newcomer, and waits for as long as it gets these entries. Raft gives up a newcomer
+// that answers without making progress.
+void Administrator::reportProgress(Time now, Task& task)
+{
+    const auto* add = std::get_if<client::AddMember>(&task.order);
+    const Time since = std::max(task.beganAt, task.reportedAt);
+    if (add == nullptr || task.stage != Stage::Started || now - since < m_timeout / 4)
+        return;
+    const std::vector<PeerProgress> followers = m_replica.raft().progress();
+    const auto newcomer = std::ranges::find(followers, add->id, &PeerProgress::peer);
+    if (newcomer == followers.end() || newcomer->heardAt <= since)
+        return;
+    task.reportedAt = now;
+    append(now, progressText(task.order));
 }
 
 // Takes the next step of the first task. False if that has to wait.

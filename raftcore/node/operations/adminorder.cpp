@@ -110,4 +110,9 @@ std::string completionText(Index index)
     return "done " + std::to_string(index.value());
 }
 
+std::string progressText(const AdminOrder& order)
+{
+    return "working " + adminText(order);
+}
+
 } // namespace raft

@@ -7,15 +7,6 @@
 // How admin requests and their outcomes are written in log entries.
 namespace raft {
 
-struct CancelChanges { }; // not in client::AdminRequest, because programs visit that variant
-struct Barrier { }; // changes nothing; accepted when this node's disk holds all that was committed before it
-struct Trim {
-    Index upTo;
-};
-using AdminOrder = std::variant<client::AddMember, client::RemoveMember, client::TransferLeader,
-                                CancelChanges, Barrier, Trim>;
-
-AdminOrder toAdminOrder(const client::AdminRequest& request);
 // "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2", "trim 500", "cancel" or "barrier"
 std::string adminText(const AdminOrder& order);
 std::optional<AdminOrder> adminOrderOf(const std::string& text);
@@ -34,5 +25,6 @@ std::optional<OrderDeadline> deadlineOf(const Entry& entry);
 std::string rejectionText(Index index, const RequestRejected& rejection);
 std::optional<RequestRejected> rejectionOf(const std::string& text, Index index);
 std::string completionText(Index index); // of a cancellation, which has no effect that shows that it is done
+std::string progressText(const AdminOrder& order); // "working add S4 127.0.0.1:7004"
 
 } // namespace raft

@@ -121,16 +121,19 @@ Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, c
     return cluster;
 }
 
+std::optional<Configuration> newestConfiguration(const SnapshotPtr& snapshot, const Log& log)
+{
+    for (Index index = log.lastIndex(); log.contains(index); index = index.previous()) {
+        if (log.at(index)->type == EntryType::Configuration)
+            return decodeConfiguration(log.at(index)->data);
+    }
+    return snapshot ? std::optional(snapshot->configuration) : std::nullopt;
+}
+
 bool hasLeftCluster(const SnapshotPtr& snapshot, const Log& log, const NodeId& node)
 {
-    std::optional<Configuration> newest;
-    for (Index index = log.lastIndex(); !newest && log.contains(index); index = index.previous()) {
-        if (log.at(index)->type == EntryType::Configuration)
-            newest = decodeConfiguration(log.at(index)->data);
-    }
-    if (!newest && snapshot)
-        newest = snapshot->configuration;
-    if (!newest) // The founders are still the members.
+    std::optional<Configuration> newest = newestConfiguration(snapshot, log);
+    if (!newest)
         return false;
     newest->outgoing.clear(); // The change may have been finished without this node.
     return !newest->isMember(node);

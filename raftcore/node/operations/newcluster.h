@@ -26,6 +26,8 @@ struct NewCluster {
 Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const std::string& notes,
                                   const NodeOptions& options, std::uint64_t random, Duration sinceEpoch);
 
+// None if the founders are still the members.
+std::optional<Configuration> newestConfiguration(const SnapshotPtr& snapshot, const Log& log);
 // Whether the newest configuration of a file leaves out the file's own node, which then missed all later writes.
 bool hasLeftCluster(const SnapshotPtr& snapshot, const Log& log, const NodeId& node);
 

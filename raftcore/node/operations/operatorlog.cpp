@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/operations/operatorlog.h"
 
+#include "raftcore/files/terminaltext.h"
+
+#include <QDir>
+
 namespace raft {
 
 namespace {
@@ -163,7 +167,8 @@ void OperatorLog::answersAgain(const NodeId& member)
 
 void OperatorLog::ownDiskLost(const NodeId& witness)
 {
-    write(tr("%1 knows this node with another file. This node recovers, and has no vote until then.")
+    write(tr("%1 knows this node with another file, or with none. This node recovers, and has no vote until "
+             "then.")
               .arg(nameOf(witness)));
 }
 
@@ -239,11 +244,20 @@ void OperatorLog::plainLogAwaitsEmptyStore(Time now, const std::function<std::st
                   .arg(QString::fromStdString(wire::printable(firstKey()))));
 }
 
-void OperatorLog::couldFoundAgain()
+void OperatorLog::foundingWaits(Time now, const std::vector<NodeId>& awaited)
 {
-    write(
-        tr("Start this node with the option joins from now on. It is the only founder, so it would found an "
-           "empty cluster if it lost its file."));
+    const QString line =
+        tr("This node has no data, and founds a cluster only when all founders have said that they are new. "
+           "It waits for %1. A founder with lostFile, or the option joins, is not new.")
+            .arg(namesOf(awaited));
+    if (isDue(now, line.toStdString()))
+        write(line);
+}
+
+void OperatorLog::founded(const std::string& identity, const QString& file)
+{
+    write(tr("Founded the new cluster %1 in %2.")
+              .arg(QString::fromStdString(identity), QDir::toNativeSeparators(file)));
 }
 
 void OperatorLog::soleVoterRecovers(Time now)
@@ -387,9 +401,9 @@ void OperatorLog::removed()
 
 void OperatorLog::stalled(Duration limit)
 {
-    write(tr("The state machine or a callback has blocked this node for more than %1 ms. The other members "
-             "now treat it as down.")
-              .arg(millisecondsOf(limit)));
+    write(
+        tr("One step has blocked this node for more than %1 ms. The other members may now treat it as down.")
+            .arg(millisecondsOf(limit)));
 }
 
 void OperatorLog::resumed()
@@ -400,15 +414,14 @@ void OperatorLog::resumed()
 void OperatorLog::slowStep(Time now, Duration step)
 {
     if (isDue(now, "step"))
-        write(tr("The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.")
+        write(tr("This node took %1 ms for one step. Requests can time out meanwhile.")
                   .arg(millisecondsOf(step)));
 }
 
 void OperatorLog::slowRequests(Time now, Duration wait)
 {
     if (isDue(now, "requests"))
-        write(tr("A request has waited %1 ms for the state machine or a callback. Requests can time out "
-                 "meanwhile.")
+        write(tr("A request has waited %1 ms for this node's steps. Requests can time out meanwhile.")
                   .arg(millisecondsOf(wait)));
 }
 
@@ -429,9 +442,38 @@ void OperatorLog::givesWay(Time now, const NodeId& successor, bool isForDisk)
 {
     const QString line = isForDisk
         ? tr("This node hands the leadership to %1, because its disk does not answer.")
-        : tr("This node hands the leadership to %1, because its state machine or a callback is too slow.");
+        : tr("This node hands the leadership to %1, because it is too slow.");
     if (isDue(now, line.toStdString() + successor.toString()))
         write(line.arg(nameOf(successor)));
+}
+
+void OperatorLog::callbackThrew(const std::string& exception)
+{
+    write(tr("A callback or a subscriber has thrown an exception: %1")
+              .arg(QString::fromStdString(files::printable(exception))));
+}
+
+std::string OperatorLog::threw(const std::string& exception)
+{
+    return tr("An exception has ended a step of this node or its state machine: %1")
+        .arg(QString::fromStdString(files::printable(exception)))
+        .toStdString();
+}
+
+std::string OperatorLog::withRescue(const std::string& error)
+{
+    return error + ' '
+        + tr("The node takes no more writes. Do not end its program yet: backUp() can still save what it "
+             "holds.")
+              .toStdString();
+}
+
+std::string OperatorLog::couldFoundAgain()
+{
+    return tr("Start this node with the option joins. It is the only founder of a cluster that has grown, so "
+              "it would found "
+              "an empty cluster if it lost its file.")
+        .toStdString();
 }
 
 void OperatorLog::stopped(const std::string& reason)

@@ -39,7 +39,8 @@ public:
     void ownDiskOutdated(const NodeId& witness);
     void restoredFileTaken();
     void sourceOfOtherName(const std::string& cluster); // of a restore
-    void couldFoundAgain();
+    void foundingWaits(Time now, const std::vector<NodeId>& awaited);
+    void founded(const std::string& identity, const QString& file);
     void soleVoterRecovers(Time now);
     void lostFileIgnored();
     void recoveryWaits(Time now, const std::vector<NodeId>& absent, const std::optional<NodeId>& newestLog);
@@ -68,7 +69,12 @@ public:
     void diskStalled(Time now, Duration since, bool isNews);
     void diskResumed();
     void givesWay(Time now, const NodeId& successor, bool isForDisk);
+    void callbackThrew(const std::string& exception);
     void stopped(const std::string& reason);
+
+    static std::string couldFoundAgain();
+    static std::string threw(const std::string& exception);
+    static std::string withRescue(const std::string& error); // of a node whose files are lost
 
     // Why a node stops that has found the leader of another cluster in the place of one of its members.
     static std::string strayFile(const NodeId& leader);

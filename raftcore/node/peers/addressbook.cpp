@@ -89,11 +89,4 @@ bool AddressBook::restore(std::string_view snapshot)
     return true;
 }
 
-std::unique_ptr<StateMachine> AddressBook::clone() const
-{
-    auto copy = std::make_unique<AddressBook>([this] { return m_machine->clone(); });
-    copy->m_addresses = m_addresses;
-    return copy;
-}
-
 } // namespace raft

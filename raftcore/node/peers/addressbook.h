@@ -30,7 +30,6 @@ public:
     bool restore(std::string_view snapshot) override;
     std::vector<StateChange> contents() const override { return m_machine->contents(); }
     std::uint64_t hash() const override { return m_machine->hash(); }
-    std::unique_ptr<StateMachine> clone() const override;
 
 private:
     std::unique_ptr<StateMachine> m_machine;

@@ -211,6 +211,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
     disks.packs = true;
+    disks.isNew = isNew();
     disks.machine = machine();
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
@@ -239,6 +240,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
 void Peers::storeNotes()
 {
     m_hasNewMarks = false;
+    m_storedCommit = m_roster.history().committed();
     m_storingMarks.emplace_back(m_roster.marks().own());
     m_node.io.writeNotes(m_roster.notes());
 }
@@ -249,6 +251,12 @@ void Peers::storeChanges(Time now)
         return;
     storeNotes();
     m_disksDue = std::min(m_disksDue, now + m_node.options.heartbeatInterval);
+}
+
+void Peers::storeCommit()
+{
+    if (m_storedCommit != m_roster.history().committed())
+        storeNotes();
 }
 
 void Peers::notesStored()
@@ -297,6 +305,9 @@ void Peers::tick(Time now)
         m_roster.marks().advance();
     if (hasWritten || m_hasNewMarks)
         storeNotes();
+    storeCommit();
+    if (const std::vector<NodeId> awaited = awaitedFounders(); !awaited.empty() && now >= disksInterval)
+        m_node.log.foundingWaits(now, awaited);
     if (now >= startTime && !m_wasForcedAtStart)
         m_roster.setForcedAtStart(std::nullopt);
     const Raft& raft = m_node.replica.raft();
@@ -382,6 +393,31 @@ bool Peers::isSoleVoter() const
 {
     const Configuration& members = m_node.replica.raft().configuration();
     return members.voters == std::vector{m_node.options.id} && !members.isJoint();
+}
+
+// A node that was told that it has lost its file knows of an earlier cluster.
+bool Peers::isNew() const
+{
+    const NodeOptions& options = m_node.options;
+    const Raft& raft = m_node.replica.raft();
+    const bool wasTold = raft.hasForgotten() && (options.lostFile || options.restoredFile || options.joins);
+    return identity().empty() && !wasTold && !holdsData(raft.log());
+}
+
+// A founder with an empty log cannot tell its first start from one after a lost disk. A majority of such founders could
+// begin a second cluster, so each takes part only when all the others have said that they know of none either.
+std::vector<NodeId> Peers::awaitedFounders() const
+{
+    if (!m_node.replica.raft().log().lastIndex().isZero() || !isNew() || epoch() > 0)
+        return {};
+    std::vector<NodeId> awaited = m_roster.founders();
+    std::erase_if(awaited, [this](const NodeId& id) {
+        const auto link = m_links.find(id);
+        return id == m_node.options.id
+            || (link != m_links.end() && link->second.isNew
+                && link->second.kinship == Roster::Kinship::SameCluster);
+    });
+    return awaited;
 }
 
 bool Peers::hearsMajority(Time now) const

@@ -58,6 +58,7 @@ public:
     void appliedNoOp(const Entry& entry) { m_roster.applied(entry); }
     void noteLog() { m_roster.setLogNote(m_node.replica.committed().note()); }
     void storeChanges(Time now); // of the notes
+    void storeCommit();          // so that a restart knows it
     void logChanged() { m_areAddressesStale = true; }
 
     const Roster& roster() const { return m_roster; }
@@ -143,6 +144,7 @@ private:
         std::optional<wire::Verdict> verdict{}; // on this node
         std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
         bool declines = false;
+        bool isNew = false;
         std::optional<wire::Machine> machine{};
         std::optional<Term> provesAfter{};
         bool wasUnproven = false;                 // at the last tick
@@ -166,6 +168,8 @@ private:
     bool isPresent(const NodeId& member, Time now) const;
     bool isRunning(const NodeId& member, Time now) const; // present, or rejected for its history
     bool isSoleVoter() const;
+    bool isNew() const;
+    std::vector<NodeId> awaitedFounders() const;
     bool hearsMajority(Time now) const; // of the voters, recovering or not
 
     // peershistories.cpp
@@ -197,6 +201,7 @@ private:
                    const UdpAddress& from);
     void checkSoleVoter(Time now, const wire::Envelope& envelope, const wire::Disks& disks);
     void checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks);
+    void recoverIfUnknown(Time now, const NodeId& member, const wire::Disks& disks);
     void beginRecovery(Time now);
     void renameOwnDisk();
     void takeFragment(Time now, Link& link, const wire::Envelope& envelope, wire::Fragment fragment);
@@ -230,6 +235,7 @@ private:
     bool m_hasNewMarks = false;                           // its own or the members', which the notes lack
     std::deque<std::optional<wire::Mark>> m_storingMarks; // of the notes that are on their way to the disk
     std::optional<wire::Mark> m_storedMark;
+    wire::LogPoint m_storedCommit;
 };
 
 } // namespace raft

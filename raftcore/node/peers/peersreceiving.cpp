@@ -281,6 +281,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         for (auto& [peer, each] : m_links)
             each.kinship.reset();
         kinship = SameCluster;
+        recoverIfUnknown(now, envelope.src, disks);
     }
     if (kinship == SameCluster && disks.refuses && disks.records.empty()) // It is no greeting.
         return;
@@ -292,6 +293,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         link.verdict = disks.verdict;
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
+        link.isNew = disks.isNew;
         link.machine = disks.machine;
         link.provesAfter = disks.provesAfter;
     }
@@ -367,6 +369,15 @@ void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& dis
     beginRecovery(now);
 }
 
+// This node has met a running cluster with an empty log. Its file is no replacement only if it took part in the founding.
+void Peers::recoverIfUnknown(Time now, const NodeId& member, const wire::Disks& disks)
+{
+    if (m_node.replica.raft().hasForgotten() || std::ranges::count(disks.records, m_roster.own()) > 0)
+        return;
+    m_node.log.ownDiskLost(member);
+    beginRecovery(now);
+}
+
 void Peers::beginRecovery(Time now)
 {
     m_node.keepAlive.clear();
@@ -407,6 +418,8 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
 {
     const wire::Envelope& envelope = datagram.envelope;
     const Link& link = linkTo(envelope.src, now);
+    if (!awaitedFounders().empty())
+        return;
     if (!isOutlined(link, datagram.body))
         return greetAgain(now, link, envelope.src, true);
     if (const std::optional<Index> lost = contradictedCommit(m_node.replica.raft(), datagram.body))

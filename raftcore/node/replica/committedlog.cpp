@@ -45,7 +45,6 @@ void CommittedLog::checkInvariants()
     RAFT_ASSERT(!m_stored.completeFrom.isZero() && m_stored.completeFrom <= archiveEnd().next());
     RAFT_ASSERT(m_stored.trim.upTo <= archiveEnd());
     RAFT_ASSERT(m_stored.trim.upTo <= m_trim.upTo);
-    RAFT_ASSERT(m_stored.trim.upTo < m_trim.upTo || m_trimmedBytes == 0);
     RAFT_ASSERT(!m_trim.upTo.isZero() || m_trim.term.isZero());
     // With a state machine of the user's, only an archive from a store can hold values.
     RAFT_ASSERT(m_mode != Mode::OwnMachine || m_archive.bytes() > 0 || m_keptBytes == 0);
@@ -96,7 +95,6 @@ void CommittedLog::trim(const Log& log, Index upTo)
     const std::uint64_t bytes = countBytes(log, m_trim.upTo.next(), upTo);
     RAFT_ASSERT(bytes <= m_keptBytes);
     m_keptBytes -= bytes;
-    m_trimmedBytes += bytes;
     m_trim = {upTo, termAt(log, upTo).value_or(Term())};
     checkInvariants();
 }
@@ -122,10 +120,9 @@ CommittedLog::Item CommittedLog::itemAt(const Log& log, Index index) const
     return {index, entry.term, entry.data};
 }
 
-// The copy shares no chunk with `log`, which the node's thread goes on changing.
-Log CommittedLog::copyForThread(const Log& log, Index after, Index last)
+Log copyForThread(const Log& log, Index after, Index last, Term baseTerm)
 {
-    Log copy(after, Term());
+    Log copy(after, baseTerm);
     for (Index index = after.next(); index <= last; index = index.next())
         copy.append(log.at(index));
     return copy;

@@ -78,7 +78,8 @@ public:
     std::uint64_t keptBytes() const { return m_keptBytes; }
 
     // committedlogsnapshots.cpp
-    bool isWorthASnapshot() const; // now, however few entries were applied since the last one
+    // The first snapshot of a plain log makes that choice final in its file.
+    bool owesFirstSnapshot() const { return m_mode == Mode::Plain && !m_stored.isPlain; }
     std::uint64_t bytesBetweenSnapshots() const;
     // For encodeStateLater(). A restore gives a `shift`, which is added to every index, and makes every term 1.
     AppendArchive encodeLater(const Log& log, Index upTo, std::uint64_t shift = 0) const;
@@ -99,6 +100,8 @@ public:
     // skipped, of which a snapshot may cover some that are still in the log. For example, "12 17 19 44 44".
     std::string note() const;
     void readNote(const std::string& text);
+    Index appliedTrim() const { return m_trim.upTo; }
+    Index storedTrim() const { return m_stored.trim.upTo; }
     Index trimmed() const { return std::max(m_trim.upTo, m_notedTrim); }
 
 private:
@@ -124,7 +127,6 @@ private:
     Index archiveEnd() const { return m_snapshot ? m_snapshot->index : Index(); }
     bool open(SnapshotPtr snapshot);
     void encode(const Log& tail, std::uint64_t shift, std::string& out) const;
-    static Log copyForThread(const Log& log, Index after, Index last);
     void checkInvariants();
     void noteBroken(const char* condition) { m_broken = m_broken != nullptr ? m_broken : condition; }
 
@@ -144,9 +146,10 @@ private:
     std::map<Index, Index> m_skipped; // the first index of each run, by its last
     std::uint64_t m_keptBytes =
         0; // of the kept values after m_trim, in the archive and among the applied entries
-    std::uint64_t m_trimmedBytes =
-        0; // of those between m_stored.trim and m_trim, which the next snapshot frees
     const char* m_broken = nullptr;
 };
+
+// The entries after `after` up to `last`. The copy shares no chunk with `log`, which the node's thread goes on changing.
+Log copyForThread(const Log& log, Index after, Index last, Term baseTerm = {});
 
 } // namespace raft

@@ -12,14 +12,6 @@ namespace raft {
 
 // ---------------------------------------------------------------- when
 
-// The first snapshot of a plain log makes that choice final in its file.
-bool CommittedLog::isWorthASnapshot() const
-{
-    constexpr std::uint64_t minFreedBytes = 1U << 20U; // so that a program may trim after every entry
-    return (m_mode == Mode::Plain && !m_stored.isPlain)
-        || m_trimmedBytes > std::max(m_keptBytes, minFreedBytes);
-}
-
 // Each snapshot writes the whole archive. If the log must grow by a share of the archive in between, all snapshots
 // together write a fixed multiple of the log. A larger share would keep more entries in Raft's log, where they take more memory.
 std::uint64_t CommittedLog::bytesBetweenSnapshots() const
@@ -100,7 +92,6 @@ void CommittedLog::snapshotTaken(const Log& log, SnapshotPtr snapshot)
     RAFT_ASSERT(snapshot->index > archiveEnd());
     const bool isReadable = open(std::move(snapshot));
     RAFT_ASSERT(isReadable);
-    m_trimmedBytes = countBytes(log, m_stored.trim.upTo.next(), m_trim.upTo);
     m_skipped.erase(m_skipped.begin(), m_skipped.lower_bound(log.firstIndex()));
     checkInvariants();
 }
@@ -113,7 +104,6 @@ bool CommittedLog::restore(SnapshotPtr snapshot)
         m_mode = Mode::Plain;
     if (m_stored.trim.upTo > m_trim.upTo)
         m_trim = m_stored.trim;
-    m_trimmedBytes = 0;
     m_keptBytes = countBytes(Log(), m_trim.upTo.next(), archiveEnd());
     checkInvariants();
     return true;

@@ -38,6 +38,7 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
     beginInput(now, host);
     if (isEmbedded() && std::holds_alternative<InstallSnapshot>(message))
         m_replacedLog = m_raft.log();
+    const Index lastBefore = m_raft.log().lastIndex();
     std::visit(
         [&](const auto& body) {
             using Body = std::decay_t<decltype(body)>;
@@ -58,6 +59,11 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
         },
         message);
     m_replacedLog = Log();
+    const auto* chunk = std::get_if<InstallSnapshot>(&message);
+    if (isEmbedded() && (chunk != nullptr ? chunk->data.length > 0 : m_raft.log().lastIndex() > lastBefore)) {
+        m_grewAt = now;
+        m_own.noteCatchingUp(chunk != nullptr);
+    }
     if (!m_options.gathersForwards)
         m_forwarded.dispatch();
 }
@@ -195,7 +201,7 @@ void Replica::carryOut()
                 [&](SetTimer& timer) { m_host->setTimer(timer.timer, timer.deadline); },
                 [&](ProposalAppended& appended) { m_requests.proposalAppended(appended); },
                 [&](ProposalRefused& refused) { m_requests.proposalRefused(refused); },
-                [&](MakeSnapshot& make) { makeSnapshot(make); },
+                [&](MakeSnapshot& make) { m_made = m_host->makeSnapshot(snapshotLater(make)); },
                 [&](RestoreSnapshot& restored) { restore(restored); },
                 [&](ReadReady& ready) { m_requests.readReady(ready); },
                 [&](ReadRefused& refused) { m_requests.readRefused(refused); },
@@ -206,6 +212,7 @@ void Replica::carryOut()
     if (isEmbedded() && m_committed.brokenInvariant() != nullptr) // A lesson may break a rule on purpose.
         m_host->failed(std::string("an assertion failed in the committed log: ") + m_committed.brokenInvariant());
     m_raft.setBytesBetweenSnapshots(m_committed.bytesBetweenSnapshots());
+    m_raft.setTrim(m_committed.appliedTrim(), m_committed.storedTrim());
     effects.clear();
     m_effects = std::move(effects);
 }

@@ -74,8 +74,11 @@ public:
     const SessionTable& sessions() const { return m_sessions; }
     const CommittedLog& committed() const { return m_committed; }
     Index appliedIndex() const { return m_applied; } // of the state that machine() and sessions() hold
+    Time grewAt() const { return m_grewAt; }         // when an embedded node last got more of its leader's log
     // Of the whole replicated state: the machine's hash and the session table's, which is 0 without sessions.
     std::uint64_t stateHash() const { return m_machine->hash() + m_sessions.hash(); }
+    // Returns a function that any thread may call. `make` must describe the state as it is now.
+    std::function<SnapshotPtr()> snapshotLater(const MakeSnapshot& make) const;
     std::size_t waitingRequests() const { return m_requests.all().size(); }
 
 private:
@@ -107,7 +110,6 @@ private:
     bool isEmbedded() const { return m_options.logMode != CommittedLog::Mode::Lab; }
 
     // replicasnapshots.cpp
-    void makeSnapshot(const MakeSnapshot& make);
     void restore(const RestoreSnapshot& restore);
     void rescueKeptEntries(CommittedLog former, SessionTable sessions, const Snapshot& snapshot);
 
@@ -118,6 +120,7 @@ private:
     CommittedLog m_committed;
     Index m_applied;
     Term m_appliedTerm;
+    Time m_grewAt{};
 
     Requests m_requests;
     OwnRequests m_own;

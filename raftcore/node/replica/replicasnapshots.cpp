@@ -19,7 +19,7 @@ void Replica::run(const Input& input)
 }
 
 // §7: the state as it is after the last entry that was applied.
-void Replica::makeSnapshot(const MakeSnapshot& make)
+std::function<SnapshotPtr()> Replica::snapshotLater(const MakeSnapshot& make) const
 {
     auto snapshot = std::make_shared<Snapshot>();
     snapshot->index = make.index;
@@ -28,11 +28,11 @@ void Replica::makeSnapshot(const MakeSnapshot& make)
     snapshot->configurationIndex = make.configurationIndex;
     snapshot->stateHash = stateHash();
     auto encode = encodeStateLater(*m_machine, m_sessions, m_committed.encodeLater(m_raft.log(), make.index));
-    m_made = m_host->makeSnapshot([snapshot, encode = std::move(encode)]() -> SnapshotPtr {
+    return [snapshot, encode = std::move(encode)]() -> SnapshotPtr {
         snapshot->data = encode();
         snapshot->crc = crc32(snapshot->data);
         return snapshot;
-    });
+    };
 }
 
 // A state that this program cannot read, or that is another one than was announced, is no state to go on with.

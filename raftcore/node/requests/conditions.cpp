@@ -56,7 +56,8 @@ bool Requests::refuseIfCertain(OpenRequest& pending)
     else if (isLogFullFor(pending))
         refuse(pending,
                why::BadRequest{"the log is full (maxLogBytes is " + std::to_string(options().maxLogBytes)
-                               + "); trim() it to make room"});
+                                   + "); trim() it to make room",
+                               why::BadRequest::Cause::LogFull});
     else
         return false;
     return true;

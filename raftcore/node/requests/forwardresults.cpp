@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <type_traits>
+#include <utility>
 
 namespace raft {
 
@@ -75,6 +76,10 @@ void putReason(ForwardResult& result, const Why& why)
 
 Why whyOfForward(const ForwardResult& result)
 {
+    using Cause = why::BadRequest::Cause;
+    const std::uint64_t cause = result.numbers.empty() ? 0 : result.numbers.front();
+    if (result.reason == why::BadRequest::code && cause <= std::to_underlying(Cause::Trimmed))
+        return why::BadRequest{result.result, static_cast<Cause>(cause)};
     return reasonOf(result);
 }
 

@@ -122,7 +122,9 @@ struct OpenRequest {
     std::vector<ForwardedEntry> entries; // of what goes through the log
     Index session;                       // that its commands belong to
     std::variant<OwnClient, Forwarder> asker;
-    Time askedAt{}, deadline{};
+    Time askedAt{};
+    Time deadline{}; // It never times out before an older request has ended.
+    bool hasTimedOut = false;
     Resend resend = Resend::Never;
     bool isOrdered = false; // It keeps its place among the requests of its node; see ordering.cpp.
 

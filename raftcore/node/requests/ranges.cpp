@@ -29,7 +29,8 @@ std::string valuesAsText(const RequestAccepted& range)
 
 Why beginsAt(Index first)
 {
-    return why::BadRequest{"the log begins at index " + std::to_string(first.value())};
+    return why::BadRequest{"the log begins at index " + std::to_string(first.value()),
+                           why::BadRequest::Cause::Trimmed};
 }
 
 // A response holds its entries twice, as bytes and decoded, and needs about 200 bytes beside each.

@@ -53,6 +53,8 @@ protected:
     }
     // In a reminder, this number asks the leader for an entry of its own term. No request has it.
     static constexpr RequestId asksForNoOp = 0;
+    // As the end of an inquiry, this index stands for the last entry before the term of the question. No log reaches it.
+    static constexpr Index endOfEarlierTerms{Index::limit - 1};
 
 private:
     Replica* m_replica = nullptr;

@@ -258,6 +258,9 @@ OpenRequest Requests::take(OpenRequest& pending)
 {
     if (const auto behind = isInLine(pending) ? nextInLine(m_pending, pending.id) : std::nullopt)
         m_waiting.push_back(*behind);
+    // The queue has moved, so the time that the later requests have spent in it does not count.
+    if (const auto next = m_pending.upper_bound(pending.id); isEmbedded() && !pending.hasTimedOut && next != m_pending.end())
+        next->second.deadline = now() + options().requestTimeout;
     --m_counts[nodeOf(pending)];
     m_proposedBytes -= pending.proposedBytes;
     if (pending.isOwn())
@@ -296,6 +299,7 @@ void Requests::refuse(OpenRequest& pending, Why reason)
 
 void Requests::giveUp(OpenRequest& pending)
 {
+    pending.hasTimedOut = true;
     const Duration waited = now() - pending.askedAt;
     const bool mayBeDone = ownRequests().isInDoubt(pending) || (pending.followsLeader() && pending.mayBeDone);
     Why reason = why::TimedOut{waited};

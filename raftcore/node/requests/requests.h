@@ -13,7 +13,8 @@ namespace raft {
 // A function that answers a request destroys it.
 class Requests : public ReplicaPart {
 public:
-    using Map = std::map<RequestId, OpenRequest>; // oldest first, so the earliest deadline stands in front
+    using Map =
+        std::map<RequestId, OpenRequest>; // oldest first, which is the order in which they can time out
 
     explicit Requests(Incarnation incarnation);
 

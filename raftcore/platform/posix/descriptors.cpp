@@ -53,6 +53,27 @@ bool isPrivate(int descriptor)
         && (status.st_mode & static_cast<mode_t>(S_IRWXG | S_IRWXO)) == 0;
 }
 
+bool belongsToOtherUser(const std::string& path)
+{
+    struct stat status = {};
+    return ::stat(path.c_str(), &status) == 0 && status.st_uid != ::geteuid();
+}
+
+bool isAtPath(int descriptor, const std::string& path)
+{
+#ifdef STATX_INO // Once stat() has read a file's times, Linux spends a part of the next write on exact ones.
+    struct statx opened = {}, named = {};
+    return ::statx(descriptor, "", AT_EMPTY_PATH, STATX_INO, &opened) == 0
+        && ::statx(AT_FDCWD, path.c_str(), 0, STATX_INO, &named) == 0
+        && opened.stx_dev_major == named.stx_dev_major && opened.stx_dev_minor == named.stx_dev_minor
+        && opened.stx_ino == named.stx_ino;
+#else
+    struct stat opened = {}, named = {};
+    return ::fstat(descriptor, &opened) == 0 && ::stat(path.c_str(), &named) == 0
+        && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+#endif
+}
+
 void holdSharedLock([[maybe_unused]] int descriptor, [[maybe_unused]] std::int64_t offset,
                     [[maybe_unused]] std::int64_t length)
 {

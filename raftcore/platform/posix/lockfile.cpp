@@ -6,7 +6,6 @@
 #include <cerrno>
 #include <fcntl.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 namespace raft::platform {
@@ -22,17 +21,10 @@ LockFile::LockFile(std::string path)
 
 LockFile::~LockFile()
 {
-    if (m_isClaimed && isAtPath())
+    if (m_isClaimed && isAtPath(m_descriptor, m_path))
         ::unlink(m_path.c_str());
     if (isOpen())
         ::close(m_descriptor);
-}
-
-bool LockFile::isAtPath() const
-{
-    struct stat opened = {}, named = {};
-    return ::fstat(m_descriptor, &opened) == 0 && ::stat(m_path.c_str(), &named) == 0
-        && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
 }
 
 bool LockFile::lock() const
@@ -42,7 +34,7 @@ bool LockFile::lock() const
 
 bool LockFile::claim()
 {
-    m_isClaimed = isAtPath();
+    m_isClaimed = isAtPath(m_descriptor, m_path);
     return m_isClaimed;
 }
 

@@ -54,6 +54,16 @@ bool isPrivate(int /*descriptor*/)
     return true; // The folders of a user's profile pass their access rights on.
 }
 
+bool belongsToOtherUser(const std::string& /*path*/)
+{
+    return false;
+}
+
+bool isAtPath(int descriptor, const std::string& /*path*/)
+{
+    return descriptor >= 0;
+}
+
 void holdSharedLock(int /*descriptor*/, std::int64_t /*offset*/, std::int64_t /*length*/) { }
 
 std::uint64_t regularFileSize(int descriptor)

@@ -49,11 +49,6 @@ LockFile::~LockFile()
                                [this] { return DeleteFileW(win32::systemName(m_path).c_str()) != 0; });
 }
 
-bool LockFile::isAtPath() const
-{
-    return isOpen();
-}
-
 bool LockFile::lock() const
 {
     OVERLAPPED place = win32::at(lockedByte);
@@ -67,7 +62,7 @@ bool LockFile::lock() const
 
 bool LockFile::claim()
 {
-    m_isClaimed = isAtPath();
+    m_isClaimed = isAtPath(m_descriptor, m_path);
     return m_isClaimed;
 }
 

@@ -37,8 +37,9 @@ std::string describe(const raft::NodeStatus& status)
 {
     std::ostringstream out;
     out << "role=" << raft::toString(status.role) << (status.isRecovering ? " recovering=yes" : "")
-        << (status.isStalled ? " stalled=yes" : "") << (status.isDiskStalled ? " disk_stalled=yes" : "")
-        << " term=" << status.term.value() << " leader=" << status.leader.value_or(raft::NodeId()).view()
+        << (status.hasLostFiles ? " lost_files=yes" : "") << (status.isStalled ? " stalled=yes" : "")
+        << (status.isDiskStalled ? " disk_stalled=yes" : "") << " term=" << status.term.value()
+        << " leader=" << status.leader.value_or(raft::NodeId()).view()
         << " commit=" << status.commitIndex.value();
     for (const auto& [id, member] : status.members)
         out << ' ' << id.view() << '=' << member.address.toString().toStdString()
@@ -71,7 +72,7 @@ void report(const std::string& message)
     QByteArray line = QByteArray::fromStdString("kvserver: " + message + '\n');
     line.replace("lostFile", "--lost-file").replace("restoredFile", "--restored-file");
     line.replace("movedMembers", "--moved").replace("forceRecovery", "--force-recovery");
-    line.replace("the option joins", "--join");
+    line.replace("the option joins", "--join").replace("backUp()", "the command backup");
     std::cerr << line.constData();
 }
 
@@ -165,7 +166,7 @@ private:
                 "watch INDEX, add ID HOST:PORT, remove ID, transfer [ID], cancel, backup FILE");
     }
 
-    // The node calls back on its own thread, so the answer is passed on to the main thread.
+    // The library calls back on its own threads, so the answer is passed on to the main thread.
     raft::NodeChannel::Done waitFor(void (Connection::*handler)(const Response<std::string>&))
     {
         m_isBusy = true;
@@ -252,7 +253,7 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
          {"force-recovery",
           "Lead although most members lost their databases. This can lose writes, so prefer --restore."},
          {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
-         {"key", "Authenticate messages with this key.", "FILE"},
+         {"key", "Authenticate messages with this key of at least 16 bytes.", "FILE"},
          {"record", "Write a recording to this directory.", "DIR"}});
     parser.process(*qApp);
     const QStringList arguments = parser.positionalArguments();
@@ -285,10 +286,6 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     options.restoredFile = parser.isSet("restored-file");
     options.recordings = parser.value("record");
     options.log = report;
-    options.failed = [](const std::string& reason) {
-        report(reason);
-        QMetaObject::invokeMethod(qApp, [] { QCoreApplication::exit(1); }, Qt::QueuedConnection);
-    };
     return options;
 }
 
@@ -329,15 +326,29 @@ int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     QCommandLineParser parser;
-    const auto options = readOptions(parser);
-    if (options && parser.isSet("restore"))
+    auto options = readOptions(parser);
+    if (!options) {
+        report(options.error().message);
+        return 1;
+    }
+    if (parser.isSet("restore"))
         return restore(parser, *options);
-    auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
+    const raft::NodeChannel* running = nullptr;
+    options->failed = [&running](const std::string& reason) {
+        report(reason);
+        const auto end = [&running] {
+            if (!running->status().hasLostFiles) // Otherwise this process may have the only copy of the data.
+                QCoreApplication::exit(1);
+        };
+        QMetaObject::invokeMethod(qApp, end, Qt::QueuedConnection);
+    };
+    auto channel = raft::RaftNode::spinUp(*options);
     if (!channel) {
         report(channel.error().message);
         return 1;
     }
     Node node(std::move(*channel));
+    running = &node.channel();
     if (parser.isSet("force-recovery"))
         node.channel().forceRecovery();
 

@@ -12,9 +12,11 @@ raftarium_test(embedded_load_test SOURCES embedded_load_test.cpp LINK raftcore_n
 raftarium_test(fragments_test SOURCES fragments_test.cpp LINK raftcore_node)
 raftarium_test(loghistory_test SOURCES loghistory_test.cpp LINK raftcore_node)
 raftarium_test(readers_test SOURCES readers_test.cpp LINK raftcore_node raftcore_check)
+raftarium_test(callbacks_test SOURCES callbacks_test.cpp LINK raftcore_node raftcore_check)
 raftarium_test(restore_test SOURCES restore_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 raftarium_test(defaults_test SOURCES defaults_test.cpp LINK raftcore_node raftcore_check)
 if(LINUX) # Other systems keep the user's data elsewhere, or have other permissions and locks.
+  raftarium_test(ownfiles_test SOURCES ownfiles_test.cpp LINK raftcore_node raftcore_check)
   raftarium_test(privacy_test SOURCES privacy_test.cpp LINK raftcore_node raftcore_check)
   test_apart(privacy_test utilities anotherProgramLeavesTheLogOfADatabaseThatWasRead)
 endif()

@@ -117,6 +117,35 @@ private Q_SLOTS:
         IS(valuesOf(node), "a,a,b,a");
     }
 
+    void aSessionOrSerialOfZeroIsRefused()
+    {
+        using Session = client::Session<std::string>;
+        Texts node = started(m_options);
+        const Reply reply = Session(Index(0)).append(node, {"pay"}).get();
+        QVERIFY(std::get<client::Rejected>(reply).reason == Why(why::SessionUnknown{}));
+        IS(codeOf(std::get<Session>(Session::open(node)).retry(node, 0, {"pay"}).get()), "bad-request");
+        IS(valuesOf(node), "");
+    }
+
+    void aShortKeyIsRefused()
+    {
+        m_options.key = QByteArray(15, 'k');
+        QVERIFY(mentions(errorOf(m_options), "at least 16 bytes"));
+        m_options.key += 'k';
+        IS(errorOf(m_options), "");
+    }
+
+    void aNodeThatStopsAtOnceStillKnowsItsCommits()
+    {
+        Members members;
+        const Index last = std::get<0>(members.nodes.at(s2).send(Append{{"set x 1"}}).get()).lastIndex;
+        QTRY_VERIFY_WITH_TIMEOUT(members.nodes.at(s2).status().commitIndex >= last, patienceMs);
+        members.nodes.clear();
+        members.start(s2);
+        IS(resultOf(members.nodes.at(s2).send(client::Read{"get x", ReadMode::Local}).get()), "1");
+        IS(members.verdict(), "complete");
+    }
+
     void aContextMayGoAtAnyMoment()
     {
         m_options.file = NodeOptions::inMemory;

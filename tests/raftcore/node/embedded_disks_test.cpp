@@ -53,20 +53,34 @@ private Q_SLOTS:
         IS(cluster.verdict(), "partial");
     }
 
+    void twoOfThreeFoundersWaitForTheThird()
+    {
+        Members cluster([](NodeOptions& options) { options.requestTimeout = std::chrono::seconds(1); });
+        getAcquainted(cluster);
+        cluster.nodes.clear();
+        for (const NodeId& id : {s2, s3}) {
+            cluster.deleteFilesOf(id);
+            cluster.start(id);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("It waits for S1."), patienceMs);
+        IS(codeOf(cluster.nodes.at(s2).send(Append{{"set x new"}}).get()), "no-leader");
+        cluster.start(s1);
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().isRecovering
+                                     && cluster.nodes.at(s3).status().isRecovering,
+                                 patienceMs);
+        IS(resultOf(cluster.nodes.at(s1).send(client::Read{"get x", ReadMode::Local}).get()), "old");
+    }
+
     void aMemberLearnsOfDisksThatItNeverMet()
     {
         Members cluster;
-        cluster.nodes.clear();
-        for (const NodeId& id : {s1, s2, s3})
-            cluster.deleteFilesOf(id);
-        cluster.start(s1);
-        cluster.start(s2);
-        IS(cluster.append(s1, "set x 1"), "ok");
+        getAcquainted(cluster);
         cluster.deleteFilesOf(s2);
-        cluster.start(s3);
-        IS(cluster.ask(s3, client::TransferLeader{s3}), "ok");
-        IS(cluster.append(s3, "set x 2"), "ok");
+        cluster.start(s4);
+        IS(cluster.ask(s1, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+        IS(cluster.ask(s4, client::TransferLeader{s4}), "ok");
         cluster.nodes.erase(s1);
+        cluster.nodes.erase(s3);
         cluster.start(s2);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().isRecovering, patienceMs);
     }
@@ -74,12 +88,9 @@ private Q_SLOTS:
     void anEmptyJoinerDoesNotVoteForAStaleMember()
     {
         Members cluster;
-        cluster.nodes.clear();
-        cluster.deleteFilesOf(s1); // so that S1 knows no other disk
-        cluster.deleteFilesOf(s2);
-        cluster.deleteFilesOf(s3);
-        for (const NodeId& id : {s2, s3, s4})
-            cluster.start(id);
+        getAcquainted(cluster);
+        cluster.nodes.erase(s1);
+        cluster.start(s4);
         IS(cluster.ask(s3, client::AddMember{s4, cluster.addresses[s4]}), "ok");
         IS(cluster.ask(s3, client::RemoveMember{s2}), "ok");
         IS(cluster.append(s3, "set x new"), "ok");
@@ -135,10 +146,15 @@ private Q_SLOTS:
         getAcquainted(cluster);
         const std::string identity = cluster.nodes.at(s3).status().identity;
         cluster.nodes.clear();
+        NodeOptions elsewhere = cluster.optionsOf(s3);
+        elsewhere.file = cluster.place.filePath("new.db");
+        cluster.start(elsewhere);
         for (const NodeId& id : {s1, s2}) {
             cluster.deleteFilesOf(id);
             cluster.start(id);
         }
+        getAcquainted(cluster);
+        cluster.nodes.erase(s3);
         IS(cluster.append(s1, "set x new"), "ok");
         cluster.start(s3);
         QVERIFY(!identity.empty() && cluster.nodes.at(s3).status().identity == identity);
@@ -340,10 +356,10 @@ private Q_SLOTS:
         IS(cluster.append(s1, "set x 1"), "ok");
         for (const NodeId& id : {s1, s2, s3})
             cluster.deleteFilesOf(id);
-        cluster.start(s2);
-        cluster.start(s3);
-        IS(cluster.append(s2, "set x 2"), "ok");
-        QVERIFY(mentions(cluster.verdict(), "S2-2.raftlog is from a new cluster"));
+        for (const NodeId& id : {s1, s2, s3})
+            cluster.start(id);
+        IS(cluster.append(s1, "set x 2"), "ok");
+        QVERIFY(mentions(cluster.verdict(), "-2.raftlog is from a new cluster"));
     }
 
     void addressesThatCannotWorkAreRefused()

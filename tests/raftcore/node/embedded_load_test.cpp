@@ -78,7 +78,7 @@ private Q_SLOTS:
         Members cluster([=](NodeOptions& options) {
             slowTimers(options);
             options.datagramSize = static_cast<std::size_t>(datagramSize);
-            options.key = "key";
+            options.key = "a key of sixteen";
         });
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
         cluster.nodes.erase(s3);
@@ -135,18 +135,27 @@ private Q_SLOTS:
 
     void aBlockedLeaderIsReplaced()
     {
-        Members cluster([](NodeOptions& options) { options.maxStall = 500ms; });
-        std::promise<void> gate; // Its end releases the callback, so it must go before the cluster.
+        std::atomic<bool> blocks = false;
+        std::shared_future<void> open;
+        Members cluster([&](NodeOptions& options) {
+            options.maxStall = 500ms;
+            options.observer = [&, isFirst = options.id == s1](const Observation&) {
+                if (isFirst && blocks)
+                    open.wait();
+            };
+        });
+        std::promise<void> gate; // Its end releases the observer, so it must go before the cluster.
+        open = gate.get_future();
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
         Texts& blocked = cluster.nodes.at(s1);
-        blocked.send(Append{{"set x 1"}}, [open = gate.get_future().share()](const Reply&) { open.wait(); });
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1: The state machine or a callback has blocked"),
-                                 patienceMs);
+        blocks = true;
+        blocked.send(Append{{"set x 1"}});
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1: One step has blocked"), patienceMs);
         QVERIFY(blocked.status().isStalled && blocked.status().role == Role::Follower);
         IS(cluster.append(s2, "set x 2"), "ok");
         gate.set_value();
         IS(cluster.result(s1, client::Read{"get x"}), "2");
-        QVERIFY(cluster.hasLogged("S1: This node is no longer blocked."));
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1: This node is no longer blocked."), patienceMs);
     }
 
     void writesGoOnWhileASnapshotIsMade()

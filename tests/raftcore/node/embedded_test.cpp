@@ -148,7 +148,9 @@ private Q_SLOTS:
 
     void aWrongKeyIsLogged()
     {
-        Members cluster([](NodeOptions& options) { options.key = options.id == s3 ? "wrong" : "right"; });
+        Members cluster([](NodeOptions& options) {
+            options.key = options.id == s3 ? "the wrong key of S3" : "the right key of all";
+        });
         const std::string line =
             ": Rejected a datagram from " + cluster.addresses[s3].toString().toStdString() + " (bad-mac";
         QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1" + line) && cluster.hasLogged("S2" + line),

@@ -213,7 +213,7 @@ class Server(unittest.TestCase):
     def test_members_of_two_clusters_without_a_leader_name_each_other(self):
         for data in "one", "other":
             (self.place / data).mkdir()
-            processes = [self.start(name, FOUNDERS, "--data", data) for name in FOUNDERS[:2]]
+            processes = [self.start(name, FOUNDERS, "--data", data) for name in FOUNDERS]
             for name in FOUNDERS[:2]:
                 self.insist(name, f"set x {data}")
             self.stop(*processes)
@@ -221,6 +221,21 @@ class Server(unittest.TestCase):
         first = self.start("S1", FOUNDERS, "--data", "one", stderr=subprocess.PIPE)
         advice = next(line for line in first.stderr if b"There is no leader" in line)
         self.assertRegex(advice.decode(), "belong to another cluster: S2. .*restore a new cluster")
+
+    def test_a_server_whose_folder_is_deleted_stays_for_a_backup(self):
+        process = self.start("S1", ["S1"], "--data", "data", stderr=subprocess.PIPE)
+        self.insist("S1", "set x saved")
+        shutil.rmtree(self.place / "data")
+        self.assertTrue(any(b"the command backup can still save" in line for line in process.stderr))
+        with self.connect("S1") as (ask, _):
+            self.assertEqual(ask("set x lost"), "refused node-down")
+            self.assertEqual(ask("backup rescue"), "ok")
+        self.stop(process)
+        subprocess.run([BIN / "kvserver", "S1", f"S1=127.0.0.1:{self.ports['S1']}", "--restore", "rescue"],
+                       cwd=self.place, check=True, stdout=subprocess.DEVNULL)
+        self.start("S1", ["S1"], "--join")
+        with self.connect("S1") as (ask, _):
+            self.assertEqual(ask("get x"), "saved")
 
     def test_a_declared_restore_loses_no_write(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]

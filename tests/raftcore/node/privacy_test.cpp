@@ -74,6 +74,7 @@ private Q_SLOTS:
 
     void withoutAPrivatePlaceTheErrorNamesTheOption()
     {
+        m_options.members[s2] = {QHostAddress::LocalHost, 1};
         IS(errorOf(m_options), "");
         const QString key = pathOf("data/raftarium/key");
         QVERIFY(QFile::setPermissions(key, QFile::ReadOwner | QFile::ReadOther));
@@ -82,8 +83,36 @@ private Q_SLOTS:
         QVERIFY(mentions(errorOf(m_options), "is damaged"));
         qputenv("XDG_DATA_HOME", (key + "/below").toUtf8());
         QVERIFY(mentions(errorOf(m_options), "Without the option key"));
-        m_options.key = "mine";
+        m_options.key = "a key of my own making";
         IS(errorOf(m_options), "");
+    }
+
+    void aClusterOfOneNeedsAKeyOnlyForAPeer()
+    {
+        qputenv("XDG_DATA_HOME", "/dev/null/below");
+        {
+            Texts node = started(m_options);
+            IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
+            const Reply added = node.administer(client::AddMember{s2, {QHostAddress::LocalHost, 1}}).get();
+            QVERIFY(mentions(std::get<why::BadMembers>(std::get<client::Rejected>(added).reason).detail,
+                             "Without the option key"));
+        }
+        m_options.joins = true;
+        IS(errorOf(m_options), "");
+        m_options.file = pathOf("new.db");
+        QVERIFY(mentions(errorOf(m_options), "Without the option key"));
+    }
+
+    // Only root can give a file away, so any other user gets a link to one of root's.
+    void theKeyOfAnotherUserIsNotCalledDamaged()
+    {
+        QVERIFY(userKey());
+        const QString key = pathOf("data/raftarium/key");
+        if (QProcess::execute("sh", {"-c", "chown nobody \"$0\" 2>/dev/null", key}) != 0)
+            QVERIFY(QFile::remove(key) && QFile::link("/etc/passwd", key));
+        const std::string error = userKey().error().message;
+        QVERIFY(mentions(error, "belongs to the user " + QFileInfo(key).owner().toStdString() + '.'));
+        QVERIFY(!mentions(error, "Delete"));
     }
 
     void everyFileIsForItsOwnerAlone()

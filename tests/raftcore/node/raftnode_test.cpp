@@ -277,8 +277,10 @@ void RaftNodeTest::lostFilesStopTheClusterUntilRecoveryIsForced()
     };
     Texts survivor = node(optionsOf(1, ports));
     {
-        const Texts two = node(optionsOf(2, ports));
-        QVERIFY(std::holds_alternative<Accepted<std::string>>(survivor.send(Append{{"set x 1"}, {}, {}}).get()));
+        const Texts two = node(optionsOf(2, ports)), three = node(optionsOf(3, ports));
+        const auto reply = survivor.send(Append{{"set x 1"}, {}, {}}).get();
+        QVERIFY(std::holds_alternative<Accepted<std::string>>(reply));
+        QTRY_VERIFY(survivor.status().lastIndex >= std::get<0>(reply).lastIndex);
     }
     const Texts two = replacement(2), three = replacement(3);
     const auto read = [&] {

@@ -141,8 +141,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(subscriber.count() + reader.count(), expected.size() + 1, test::patienceMs);
         QVERIFY(subscriber.values == expected);
         QCOMPARE(std::get<Page>(range.get()).entries.back().value, "slow");
-        QVERIFY(writer.threads.size() == 1 && subscriber.threads == writer.threads
-                && reader.threads == writer.threads);
+        QVERIFY(writer.threads.size() == 1 && reader.threads == writer.threads);
+        QVERIFY(!subscriber.threads.contains(*writer.threads.begin()));
     }
 
     void decodingOneAppendStopsNoOther()
@@ -202,7 +202,9 @@ private Q_SLOTS:
         for (int round = 0; round < 10; ++round)
             node.send(Append{std::vector(10, std::string(100'000, 'x'))}).wait();
         Picky::setOpen(false);
-        node.unsubscribe(node.subscribe(Index(1), heard.callback()));
+        const quint64 id = node.subscribe(Index(1), heard.callback());
+        QTRY_COMPARE_WITH_TIMEOUT(Picky::waiting.load(), 1, test::patienceMs);
+        node.unsubscribe(id);
         node.send(Append{{"later"}}).wait();
         Picky::setOpen(true);
         QTRY_VERIFY_WITH_TIMEOUT(heard.count() > 0, test::patienceMs);

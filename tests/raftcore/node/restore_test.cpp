@@ -232,7 +232,7 @@ private Q_SLOTS:
         refuses(source.elsewhere.path(), "cannot be restored");
         put(other, QByteArray(5'000, 'x'));
         refuses(other, "not a database");
-        put(other, filesIn(source.elsewhere.path()).at("backup").replace("x good", "x gOod"));
+        put(other, filesIn(source.elsewhere.path()).at("backup").replace("good", "gOod"));
         refuses(other, "damaged");
         {
             const Alone running;

@@ -16,20 +16,16 @@ class TestMemoryDisk : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void reportsWhenToldAndNotBefore();
     void reportsAtOnceFromTheEventLoop();
     void keepsWhatIsDurableOverARestart();
-    void aFailureComesOnceAndStopsIt();
-    void closingFinishesWhatWaits();
     void wipingDrawsAnotherId();
-    void refusesToOpenWhenTold();
     void openLaterAnswersFromTheEventLoop();
 };
 
 namespace {
 
 struct Rig {
-    explicit Rig(MemoryDisk::Mode mode) : disk(mode)
+    Rig()
     {
         disk.setHandlers(
             {[this](WriteToken token) { finished.push_back(token); },
@@ -43,30 +39,9 @@ struct Rig {
 
 } // namespace
 
-void TestMemoryDisk::reportsWhenToldAndNotBefore()
-{
-    Rig rig(MemoryDisk::Mode::Manual);
-    QVERIFY(rig.disk.open());
-    for (int i = 0; i < 4; ++i)
-        rig.disk.write(rig.model.write(Term(1), {"x"}));
-    QCoreApplication::sendPostedEvents();
-    QVERIFY(rig.finished.empty());
-    QCOMPARE(rig.disk.waiting(), std::size_t{4});
-    rig.disk.finish();
-    rig.disk.finish(2);
-    QCOMPARE(rig.finished, (std::vector<WriteToken>{WriteToken(1), WriteToken(3)}));
-    QCOMPARE(rig.disk.durable().log.lastIndex(), Index(3));
-    rig.disk.finishAll();
-    rig.disk.finishAll();
-    QCOMPARE(rig.finished.back(), WriteToken(4));
-    QCOMPARE(rig.finished.size(), std::size_t{3});
-    QCOMPARE(rig.disk.statistics().transactions, std::uint64_t{3});
-    QCOMPARE(rig.disk.statistics().writes, std::uint64_t{4});
-}
-
 void TestMemoryDisk::reportsAtOnceFromTheEventLoop()
 {
-    Rig rig(MemoryDisk::Mode::AtOnce);
+    Rig rig;
     QVERIFY(rig.disk.open());
     rig.disk.write(rig.model.write(Term(1), {"x"}));
     rig.disk.write(rig.model.write(Term(1), {"y"}));
@@ -76,17 +51,15 @@ void TestMemoryDisk::reportsAtOnceFromTheEventLoop()
 
 void TestMemoryDisk::keepsWhatIsDurableOverARestart()
 {
-    Rig rig(MemoryDisk::Mode::Manual);
+    Rig rig;
     const auto first = rig.disk.open();
     QVERIFY(first && first->isNew);
     QCOMPARE(first->restored.incarnation, Incarnation(1));
     rig.disk.write(rig.model.write(Term(2), {"kept", "cut"}));
     rig.disk.write(rig.model.write(Term(3), {"instead"}, Index(1)));
-    rig.disk.finishAll();
     const Restored expected = rig.model.state;
-    rig.disk.write(rig.model.write(Term(3), {"lost"}));
     rig.disk.abandon();
-    rig.disk.finishAll();
+    rig.disk.write(rig.model.write(Term(3), {"lost"}));
     const auto second = rig.disk.open();
     QVERIFY(second);
     QVERIFY(!second->isNew);
@@ -96,43 +69,12 @@ void TestMemoryDisk::keepsWhatIsDurableOverARestart()
     QCOMPARE(rig.finished.back(), WriteToken(2));
 }
 
-void TestMemoryDisk::aFailureComesOnceAndStopsIt()
-{
-    Rig rig(MemoryDisk::Mode::Manual);
-    QVERIFY(rig.disk.open());
-    rig.disk.write(rig.model.write(Term(1), {"a"}));
-    rig.disk.finish();
-    rig.disk.write(rig.model.write(Term(1), {"b"}));
-    rig.disk.fail("no room");
-    rig.disk.fail("no room");
-    rig.disk.write(rig.model.write(Term(1), {"c"}));
-    rig.disk.finishAll();
-    QCOMPARE(rig.failed.size(), std::size_t{1});
-    QCOMPARE(rig.failed[0].first, WriteToken(2));
-    QCOMPARE(rig.finished.size(), std::size_t{1});
-    const auto contents = rig.disk.open();
-    QVERIFY(contents);
-    QCOMPARE(contents->restored.log.lastIndex(), Index(1));
-}
-
-void TestMemoryDisk::closingFinishesWhatWaits()
-{
-    Rig rig(MemoryDisk::Mode::Manual);
-    QVERIFY(rig.disk.open());
-    rig.disk.write(rig.model.write(Term(1), {"a"}));
-    rig.disk.close();
-    QCOMPARE(rig.finished, std::vector<WriteToken>{WriteToken(1)});
-    QVERIFY(!rig.disk.isOpen());
-    QVERIFY(same(rig.disk.durable(), rig.model.state));
-}
-
 void TestMemoryDisk::wipingDrawsAnotherId()
 {
-    Rig rig(MemoryDisk::Mode::Manual);
+    Rig rig;
     const auto first = rig.disk.open();
     QVERIFY(first);
     rig.disk.write(rig.model.write(Term(1), {"a"}));
-    rig.disk.finishAll();
     rig.disk.wipe(false);
     QVERIFY(!rig.disk.isOpen());
     const auto second = rig.disk.open();
@@ -142,22 +84,9 @@ void TestMemoryDisk::wipingDrawsAnotherId()
     QCOMPARE(second->restored.incarnation, Incarnation(1));
 }
 
-void TestMemoryDisk::refusesToOpenWhenTold()
-{
-    Rig rig(MemoryDisk::Mode::Manual);
-    rig.disk.refuseToOpen("S1.db is damaged");
-    const auto refused = rig.disk.open();
-    QVERIFY(!refused);
-    QCOMPARE(refused.error().message, std::string("S1.db is damaged"));
-    rig.disk.refuseToOpen({});
-    const auto contents = rig.disk.open();
-    QVERIFY(contents);
-    QCOMPARE(contents->restored.incarnation, Incarnation(1));
-}
-
 void TestMemoryDisk::openLaterAnswersFromTheEventLoop()
 {
-    Rig rig(MemoryDisk::Mode::AtOnce);
+    Rig rig;
     int answers = 0;
     const auto take = [&answers](const Result<Contents>& contents) { answers += contents ? 1 : 0; };
     rig.disk.openLater(take);

@@ -197,7 +197,6 @@ void TestSqliteDisk::waitingWritesShareOneTransactionAndOneEvent()
     QCOMPARE(statistics.entries, std::uint64_t{51});
     QVERIFY2(statistics.transactions <= 2, std::to_string(statistics.transactions).c_str());
     QVERIFY(rig.finished.size() <= 2);
-    QVERIFY(statistics.lastTransaction.count() > 0);
 }
 
 void TestSqliteDisk::abandonedWritesAreDroppedButOneInFlightIsReported()
@@ -228,10 +227,11 @@ void TestSqliteDisk::aLateReportComesBeforeTheNextIncarnationOpens()
     Model model;
     Rig rig(path());
     QVERIFY(rig.disk->open());
-    rig.disk->setExtraDelay(std::chrono::milliseconds(20));
+    rig.disk->setStalled(true);
     rig.disk->write(model.write(Term(1), {"late"}));
     QTRY_VERIFY(rig.disk->hasBegunAll());
     rig.disk->abandon();
+    rig.disk->setStalled(false);
     const auto contents = rig.disk->open(); // no event was handled in between
     QVERIFY(contents);
     QCOMPARE(rig.finished, std::vector<WriteToken>{WriteToken(1)});

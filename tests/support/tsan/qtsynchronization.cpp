@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // ThreadSanitizer learns from the code that it instruments who waits for whom. Debian's Qt is not instrumented, so
 // what one thread wrote before it posted an event, and another reads when that event arrives, looks like a race.
-// This library stands before QtCore in every program of the preset "tsan". It tells the sanitizer the three things
-// that Qt promises: an event comes after all that its sender did before; a thread's work comes before wait()
+// This library stands before QtCore in every program of the preset "tsan". It tells the sanitizer the things
+// that Qt promises: an event or a pool's job comes after all that its sender did before; a thread's work comes before wait()
 // returns; a contended QMutex orders its owners. And a child process does not share memory with us, which the
 // sanitizer does not bear. It changes nothing else.
 //
@@ -13,7 +13,7 @@
 #include <QDeadlineTimer>
 #include <QMetaObject>
 #include <QMutex>
-#include <QThread>
+#include <QThreadPool>
 
 #include <cstdarg>
 
@@ -92,6 +92,30 @@ bool QThread::wait(QDeadlineTimer deadline)
     if (ended)
         __tsan_acquire(&threads);
     return ended;
+}
+
+// ---------------------------------------------------------------- the jobs of a pool
+
+void QThreadPool::start(std::function<void()> job, int priority)
+{
+    static const auto next =
+        original<void(QThreadPool*, std::function<void()>, int)>("_ZN11QThreadPool5startESt8functionIFvvEEi");
+    auto* const own = new std::function<void()>(std::move(job));
+    __tsan_release(this);
+    next(this, [this, own] { // It is small enough to need no memory that the other thread would free.
+        __tsan_acquire(this);
+        (*own)();
+        delete own;
+        __tsan_release(this);
+    }, priority);
+}
+
+bool QThreadPool::waitForDone(int milliseconds)
+{
+    static const auto next = original<bool(QThreadPool*, int)>("_ZN11QThreadPool11waitForDoneEi");
+    const bool isDone = next(this, milliseconds);
+    __tsan_acquire(this);
+    return isDone;
 }
 
 // ---------------------------------------------------------------- a contended QMutex

@@ -43,20 +43,22 @@ struct NarrowLink : ThreeLogs {
         return freeAt - now() + way;
     }
 
-    // Repeats the request after each timeout, as the manual says.
-    QString add(Duration limit)
+    void narrow()
     {
         hold = [this](const Host& from, const Host& to, std::string_view datagram) {
             return delayOf(from, to, std::ssize(datagram));
         };
+    }
+
+    // One request, at a member that cannot see the newcomer.
+    QString add(Duration limit)
+    {
+        narrow();
         const Host& joiner = startJoiner();
-        const auto code = std::make_shared<QString>("timed-out?");
-        for (const Time end = now() + limit; *code == "timed-out?" && now() < end;) {
-            code->clear();
-            administer(hosts[0], client::AddMember{joiner.id(), joiner.address()},
-                       [code](const Answer& answer) { *code = codeIn(answer); });
-            runUntil([&] { return !code->isEmpty(); }, 10s);
-        }
+        const auto code = std::make_shared<QString>();
+        administer(hosts[1], client::AddMember{joiner.id(), joiner.address()},
+                   [code](const Answer& answer) { *code = codeIn(answer); });
+        runUntil([&] { return !code->isEmpty(); }, limit);
         return *code;
     }
 };
@@ -182,7 +184,16 @@ private Q_SLOTS:
         link.bytesPerSecond = 200'000;
         link.at(link.now() + 5s, [&link] { link.kill(link.hosts[3]); });
         const Time start = link.now();
-        QCOMPARE(link.add(60s), "catch-up-failed?");
+        QCOMPARE(link.add(60s), "timed-out?");
+        QVERIFY(link.now() > start + 7s && link.now() < start + 10s);
+        const client::AddMember again{link.hosts[3].id(), link.hosts[3].address()};
+        QString code = "timed-out?";
+        while (code == "timed-out?" && link.now() < start + 60s) {
+            code.clear();
+            link.administer(link.hosts[0], again, [&code](const Answer& answer) { code = codeIn(answer); });
+            link.runUntil([&] { return !code.isEmpty(); }, 10s);
+        }
+        QCOMPARE(code, "catch-up-failed?");
         QVERIFY(link.now() > start + 30s);
     }
 };

@@ -25,6 +25,10 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
         return m_answers.watch(host, append, m_order.watch(host, append, std::move(answered)));
     };
     world.applied = [this](const Host& host, Index index, const Entry& entry, std::uint64_t stateHash) {
+        // At its start, a node applies again what it knew to be committed, even if the operator has given that up.
+        const bool isFirst = m_everApplied.emplace(index, entry.term, entry.data).second;
+        if (!isFirst && !host.status().isRunning)
+            return;
         m_order.see(host.cluster, entry.data, index);
         const std::pair applied(entry.term, entry.data);
         if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)

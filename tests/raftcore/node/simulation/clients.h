@@ -50,7 +50,8 @@ private:
     std::map<std::uint64_t, check::Operation> m_history; // by call; without those that were refused
     std::map<std::pair<int, Index>, std::pair<Term, std::string>> m_applied; // by cluster and index
     std::map<std::pair<Index, std::string>, std::uint64_t> m_states; // after each write; never forgotten
-    std::map<std::string, Index> m_places;                           // of each write
+    std::set<std::tuple<Index, Term, std::string>> m_everApplied;
+    std::map<std::string, Index> m_places; // of each write
 };
 
 std::string outcomeOf(const Answer& answer); // "ok", or the rejection's code and any detail

@@ -2,35 +2,32 @@
 // Slips with files.
 #include "tests/raftcore/node/simulation/oldfiles.h"
 #include "tests/raftcore/node/simulation/operator.h"
+#include "tests/raftcore/node/simulation/process.h"
 
 #include <algorithm>
 
 namespace raft::simulation {
 
-// One member keeps its old file while the others are set up again. It starts after the first write, or during the
-// first election. Then the others may just as well take themselves for members that have lost their files.
+// The cluster is set up again, and one member then gets its old file back. That happens after the first write, or during
+// the first election. Then the others may just as well take themselves for members that have lost their files.
 bool Operator::setUpAgain()
 {
     if (m_members.size() < 3)
         return false;
     Host& stranger = *m_dice.pick(m_members);
     const bool isEarly = m_dice.oneIn(3);
-    for (Host* host : m_members)
-        m_world.kill(*host);
-    m_clients.forget();
+    const Hosts others = allBut(stranger);
+    m_world.kill(stranger);
     if (m_dice.oneIn(4))
         makeOld(*stranger.file, m_dice.pick(std::array{Release::WithoutHistories, Release::WithoutProofs}));
-    const Hosts others = allBut(stranger);
-    for (Host* host : others)
-        host->file.reset();
-    m_world.run(2s); // for late packets of the old cluster
-    found();
-    for (Host* host : others)
-        m_world.start(*host);
+    const Host old = stranger;
+    foundAgain();
     if (isEarly)
         m_world.run(m_dice.between(100ms, 400ms));
     else
         await([this] { return m_clients.hasAcknowledged(); }, "the new cluster does not serve");
+    m_world.kill(stranger);
+    stranger = old;
     note(stranger.id().toString() + " starts with its old file.");
     m_world.start(stranger);
     storm(1500ms);
@@ -221,6 +218,53 @@ bool Operator::restoreBackup()
         requireHealth();
         awaitLine({&host}, "This node recovers");
     }
+    return true;
+}
+
+// A script deletes the folder of a running member, or puts an older copy in its place.
+bool Operator::displaceFile()
+{
+    if (m_members.size() < 3)
+        return false;
+    Host& host = *m_dice.pick(m_members);
+    const std::optional<File> copy = m_dice.oneIn(2) ? host.file : std::nullopt;
+    m_world.run(m_dice.between(0ms, 1s));
+    note(host.id().toString()
+         + (copy ? " gets an older file while it runs." : " loses its file while it runs."));
+    host.process->displaceFile(copy);
+    await([&] { return host.failure.has_value(); }, "a node runs on without its file", 2s);
+    require(host.status().hasLostFiles && host.failure->find("backUp()") != std::string::npos,
+            "a node without its file offers no rescue");
+    requireService(allBut(host));
+    if (m_dice.oneIn(2)) {
+        giveNewFile(host);
+        return true;
+    }
+    const std::optional<File> rescued = m_world.backUp(host);
+    m_world.kill(host);
+    host.file = rescued;
+    m_world.start(host);
+    return true;
+}
+
+// The same befalls a cluster of one. A write that it accepts must be in the file that a restart finds, or in the rescue.
+bool Operator::displaceOnlyCopy()
+{
+    Host& host = foundAlone();
+    requireService(m_members);
+    const File older = *host.file;
+    const std::string keepsake = writeKeepsake();
+    host.process->displaceFile(m_dice.oneIn(2) ? std::optional(older) : std::nullopt);
+    const auto written = m_clients.write(host);
+    await([&] { return !written->empty(); }, "a write gets no answer");
+    require(*written != "ok", "a node accepts a write that a restart cannot find");
+    const std::optional<File> rescued = m_world.backUp(host);
+    require(rescued.has_value(), "the only copy cannot be rescued");
+    m_world.kill(host);
+    m_clients.forget();
+    restoreAt(host, *rescued);
+    requireKeepsake(keepsake);
+    grow(2);
     return true;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Slips in a cluster that has grown from one founder, as every restored cluster has.
+// Slips while a cluster is founded, and in one that has grown from one founder, as every restored cluster has.
 #include "raftcore/node/operations/newcluster.h"
 #include "tests/raftcore/node/simulation/operator.h"
 
@@ -36,6 +36,8 @@ void Operator::grow(std::size_t added)
         m_world.start(joiner);
         add(joiner);
     }
+    for (Host* host : m_members) // As the manual says, the only founder gets this option for its next start.
+        host->options.joins = host->options.joins || host->options.members.size() == 1;
     requireHealth();
 }
 
@@ -89,12 +91,12 @@ bool Operator::emptyRestoredFounder()
 {
     Host& founder = restoreAlone();
     grow(2);
-    founder.options.joins = m_dice.oneIn(2);
-    founder.log.clear();
+    founder.options.joins = founder.options.lostFile = false;
     restart(founder);
-    const bool isWarned = founder.log.find("with the option joins") != std::string::npos;
-    require(isWarned != founder.options.joins, "the warning about joins does not match the options");
+    require(founder.failure.value_or("").find("with the option joins") != std::string::npos,
+            "a founder starts that could found again");
     founder.options.joins = true;
+    restart(founder);
     requireHealth();
     const std::string keepsake = writeKeepsake();
     for (Host* host : m_members)
@@ -159,6 +161,64 @@ bool Operator::restoreRemovedNode()
     restoreAt(*m_members.front(), File(*source.file));
     requireKeepsake(keepsake);
     m_clients.setBusy(true);
+    return true;
+}
+
+// The founders come and go in any order, and one loses its disk without saying so. The clients write all the time.
+bool Operator::startFoundersInAnyOrder()
+{
+    for (Host* host : std::exchange(m_members, {}))
+        m_world.kill(*host);
+    m_clients.forget();
+    for (std::size_t left = m_dice.oneIn(3) ? 5 : 3; left > 0; --left)
+        m_members.push_back(&newJoiner());
+    found();
+    Host& last = *m_dice.pick(m_members);
+    for (Host* host : allBut(last))
+        m_world.start(*host);
+    m_world.run(m_dice.between(1500ms, 2500ms));
+    require(leader() == nullptr, "a cluster is founded without " + last.id().toString());
+    awaitLine(allBut(last), "It waits for " + last.id().toString() + '.');
+    bool isDiskLost = false;
+    for (std::size_t left = m_dice.below(15); left > 0; --left) {
+        Host& host = *m_dice.pick(m_members);
+        if (!host.process) {
+            m_world.start(host);
+        } else if (m_dice.oneIn(3) && !std::exchange(isDiskLost, true)) {
+            note(host.id().toString() + " loses its file.");
+            deleteFile(host);
+        } else {
+            m_world.kill(host);
+        }
+        m_world.run(m_dice.between(0ms, m_dice.oneIn(2) ? 20ms : 600ms));
+    }
+    for (Host* host : m_members)
+        m_world.start(*host);
+    awaitLine(m_members, "Founded the new cluster");
+    return true;
+}
+
+// Two founders of an earlier release have not waited for the third. It cannot know whether it has ever run.
+bool Operator::startUnknownFounder()
+{
+    makeThreeFounders();
+    Host& unknown = *m_dice.pick(m_members);
+    const std::string disk = unknown.file->diskId;
+    deleteFile(unknown);
+    for (Host* host : allBut(unknown)) {
+        m_world.kill(*host);
+        std::string& notes = host->file->notes;
+        const std::string record = unknown.id().toString() + ' ' + disk + " first";
+        const std::size_t place = notes.find(record);
+        require(place != std::string::npos, "a founder does not know the disk of another");
+        notes.erase(place - 1, record.size() + 1);
+    }
+    m_world.run(100ms);
+    unknown.log.clear();
+    for (Host* host : m_members)
+        m_world.start(*host);
+    awaitLine({&unknown}, "or with none. This node recovers");
+    awaitLine({&unknown}, "no longer recovering");
     return true;
 }
 

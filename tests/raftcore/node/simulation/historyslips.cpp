@@ -21,15 +21,11 @@ void Operator::makeThreeFounders()
     requireHealth();
 }
 
-// As NodeChannel::backUp() makes it.
 File Operator::backUp(Host& host)
 {
     requireService({&host});
     m_world.run(300ms);
-    File backup = *host.file;
-    backup.restored.hasForgotten = true;
-    backup.notes = Roster::notesForBackup(backup.notes);
-    return backup;
+    return *m_world.backUp(host);
 }
 
 // A node takes a request at two starts in a row for a leftover, so the manual says to let it run without one first.

@@ -29,7 +29,7 @@ void LogClient::succeed(const LogClient& former)
 
 void LogClient::askSomething(Host& at)
 {
-    if (!at.process)
+    if (!at.process || !at.file)
         return;
     const std::size_t choice = m_disks.contains(at.file->diskId) ? m_dice.below(100) : 0;
     const Index from = anyIndex();
@@ -136,7 +136,6 @@ void LogClient::read(Host& at, const RangeRequest& range)
 
 void LogClient::subscribe(Host& at)
 {
-    const std::uint64_t id = m_dice.next();
     const Index from = m_dice.oneIn(3) ? std::max(at.status().firstIndex, Index(1)) : anyIndex();
     const auto receiver = whileAlive([this, next = std::optional(from)](const Answer& answer) mutable {
         if (!next)
@@ -145,7 +144,7 @@ void LogClient::subscribe(Host& at)
         m_list.read({*next, batch != nullptr ? batch->lastIndex : *next}, Index(), answer);
         next = batch != nullptr ? std::optional(batch->lastIndex.next()) : std::nullopt;
     });
-    at.process->input([=](EmbeddedNode& node) { node.subscribe(id, from, receiver); });
+    const std::uint64_t id = m_world.subscribe(at, from, receiver);
     m_world.at(m_world.now() + m_dice.between(1ms, 3s), [&at, id] {
         if (at.process)
             at.process->input([id](EmbeddedNode& node) { node.unsubscribe(id); });

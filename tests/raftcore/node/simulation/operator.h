@@ -9,8 +9,7 @@ namespace raft::simulation {
 
 // The assumptions that docs/reference/embedding.md states, by the words with which it begins them.
 inline constexpr std::string_view mostFilesAreKept = "Most voters keep their files.";
-inline constexpr std::string_view lossIsKnown =
-    "A lost or restored file is declared, or the members know better.";
+inline constexpr std::string_view lossIsKnown = "A restored file is declared, or the members know better.";
 
 struct Outcome {
     std::string failure; // the first; empty if there was none
@@ -124,6 +123,8 @@ private:
     bool emptyRestoredFounder();
     bool forceRemovedNode();
     bool restoreRemovedNode();
+    bool startFoundersInAnyOrder();
+    bool startUnknownFounder();
 
     // historyslips.cpp
     void makeThreeFounders();
@@ -143,6 +144,12 @@ private:
     bool loseMostFiles();
     bool forceWrongNode();
     bool restoreBackup();
+    bool displaceFile();
+    bool displaceOnlyCopy();
+    // programslips.cpp
+    bool subscribeSlowly();
+    bool throwInSubscriber();
+    bool throwInMachine();
     // slips.cpp
     bool onlyStorm();
     bool blockLeader();

@@ -3,6 +3,7 @@
 
 #include "raftcore/node/keyvaluemachine.h"
 
+#include <stdexcept>
 #include <utility>
 
 namespace raft::simulation {
@@ -63,6 +64,8 @@ NodeOptions Process::optionsOf(const Host& host)
 std::unique_ptr<StateMachine> Process::makeStore()
 {
     return std::make_unique<WatchedMachine>([this](Index index, const Entry& entry, std::uint64_t stateHash) {
+        if (std::exchange(m_host.throwsNext, false))
+            throw std::runtime_error("out of cheese");
         m_world.applied(m_host, index, entry, stateHash);
         stall(std::exchange(m_host.nextStall, {}) + m_host.everyStall);
     });
@@ -94,7 +97,7 @@ void Process::kill()
 {
     m_isKilled = true;
     for (std::size_t left = m_world.dice.below(m_writes.size() + 1); left > 0; --left, m_writes.pop_front())
-        m_writes.front()(*m_host.file);
+        m_writes.front()(openFile());
     for (const auto& [serial, answered] : std::exchange(m_waiting, {}))
         answered(RequestRejected{why::NodeStopped{}, RequestRejected::Class::OutcomeUnknown});
 }
@@ -200,10 +203,23 @@ void Process::store(std::function<void(File&)> change, std::function<void(Embedd
         {m_diskBusyUntil, m_host.diskHangsUntil, ownTime() + dice.between(100us, isSlow ? 200ms : 2ms)});
     at(ownTime(), [this, change = std::move(change)] { m_writes.push_back(change); });
     at(m_diskBusyUntil, [this, then = std::move(then)] {
-        m_writes.front()(*m_host.file);
+        m_writes.front()(openFile());
         m_writes.pop_front();
-        input(then);
+        checkPlace();
+        input(then); // A real disk has stopped by now. This one shows that the node does not rely on that.
     });
+}
+
+void Process::displaceFile(std::optional<File> replacement)
+{
+    m_displaced = std::exchange(m_host.file, std::move(replacement));
+    at(m_world.now() + m_world.dice.between(0ms, 1s), [this] { checkPlace(); });
+}
+
+void Process::checkPlace()
+{
+    if (m_displaced)
+        input([](EmbeddedNode& node) { node.fail("The file is gone.", true); });
 }
 
 void Process::write(Persist persist)
@@ -226,6 +242,30 @@ void Process::makeSnapshot(std::function<SnapshotPtr()> make)
 }
 
 // ---------------------------------------------------------------- its user
+
+void Process::subscribe(std::uint64_t id, Index from, World::Answered receiver)
+{
+    const auto schedule = [this, busyUntil = std::make_shared<Time>()](const std::shared_ptr<Feed>& feed) {
+        at(std::max(ownTime(), *busyUntil), [this, feed, busyUntil] {
+            m_readerBusyUntil = busyUntil.get();
+            feed->serve();
+            m_readerBusyUntil = nullptr;
+        });
+    };
+    const auto wake = [this] {
+        at(m_world.now(), [this] { input([](EmbeddedNode& node) { node.wake(); }); });
+    };
+    const auto feed = std::make_shared<Feed>(std::move(receiver), schedule, wake);
+    input([id, from, feed](EmbeddedNode& node) { node.subscribe(id, from, feed); });
+}
+
+void Process::spend(Duration duration)
+{
+    if (m_readerBusyUntil != nullptr)
+        *m_readerBusyUntil = m_world.now() + duration;
+    else
+        stall(duration);
+}
 
 std::uint64_t Process::expect(World::Answered answered, std::size_t entries)
 {

@@ -16,7 +16,11 @@ public:
     void shutDown(); // just before kill()
     void pause(Duration duration);
     void stall(Duration duration); // from within an input
+    // A script deletes or replaces the host's file. The node keeps the one that it has open, until it is killed.
+    void displaceFile(std::optional<File> replacement);
 
+    void subscribe(std::uint64_t id, Index from, World::Answered receiver);
+    void spend(Duration duration); // from within a subscriber, which holds up the thread that has called it
     void input(std::function<void(EmbeddedNode&)> action);
     void arrive(std::string datagram, const UdpAddress& from);
     std::uint64_t expect(World::Answered answered, std::size_t entries = 1); // returns the request's serial
@@ -31,6 +35,7 @@ private:
     void write(Persist persist) override;
     void writeNotes(const std::string& notes) override;
     void makeSnapshot(std::function<SnapshotPtr()> make) override;
+    void scrub() override { }
     void answer(std::uint64_t serial, const Answer& answer) override;
     void answerRange(std::uint64_t serial, std::function<Answer()> read) override;
     std::unique_ptr<StateMachine> makeStore() override;
@@ -39,6 +44,8 @@ private:
     Time ownTime() const { return std::max(m_world.now(), m_busyUntil); }
     void at(Time time, std::function<void()> action); // unless it has been killed by then
     void resume();
+    File& openFile() { return m_displaced ? *m_displaced : *m_host.file; }
+    void checkPlace();
     void store(std::function<void(File&)> change, std::function<void(EmbeddedNode&)> then);
 
     World& m_world;
@@ -48,6 +55,8 @@ private:
     SharedStatus m_status;
     EmbeddedNode m_node;
     bool m_isKilled = false;
+    std::optional<File> m_displaced;
+    Time* m_readerBusyUntil = nullptr; // while a subscriber runs on its own thread
 
     Time m_busyUntil{}, m_diskBusyUntil{};
     std::optional<Time> m_timer;

@@ -127,7 +127,7 @@ bool Operator::restoreCluster()
     return true;
 }
 
-// The other members get new files but not lostFile. If they are quick, they found a new cluster.
+// The other members get new files but not lostFile. They must not found a new cluster.
 bool Operator::restoreWithoutLostFile()
 {
     const auto isFounder = [this](const Host* host) {
@@ -149,6 +149,7 @@ bool Operator::restoreWithoutLostFile()
     for (Host* host : allBut(source))
         m_world.start(*host);
     m_world.run(m_dice.oneIn(3) ? 0ms : 1s);
+    require(leader() == nullptr, "empty founders found a second cluster");
     m_world.start(source);
     mend({.onlyCopy = &source});
     m_clients.forget();

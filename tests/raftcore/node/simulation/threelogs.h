@@ -76,9 +76,7 @@ struct ThreeLogs : World {
     QString subscribe(std::size_t at, Index from)
     {
         const auto got = std::make_shared<QStringList>();
-        hosts[at].process->input([id = dice.next(), from, got](EmbeddedNode& node) {
-            node.subscribe(id, from, [got](const Answer& answer) { *got << valuesIn(answer); });
-        });
+        World::subscribe(hosts[at], from, [got](const Answer& answer) { *got << valuesIn(answer); });
         run(200ms);
         got->removeAll("");
         return got->join(',');

@@ -140,6 +140,29 @@ void World::forceRecovery(Host& host)
     host.process->input([](EmbeddedNode& node) { node.forceRecovery(); });
 }
 
+std::uint64_t World::subscribe(Host& host, Index from, Answered receiver)
+{
+    const std::uint64_t id = dice.next();
+    host.process->subscribe(id, from, std::move(receiver));
+    return id;
+}
+
+std::optional<File> World::backUp(Host& host)
+{
+    const auto backup = std::make_shared<std::optional<File>>();
+    const auto isDone = std::make_shared<bool>();
+    host.process->input([&host, backup, isDone](EmbeddedNode& node) {
+        *isDone = true;
+        if (!host.status().isRunning && !node.hasLostFiles())
+            return;
+        storage::Contents contents = (*node.backUpLater())();
+        contents.restored.hasForgotten = true;
+        *backup = {contents.restored, contents.diskId, contents.notes};
+    });
+    runUntil([&] { return *isDone; }, 20s);
+    return *backup;
+}
+
 // ---------------------------------------------------------------- the network
 
 void World::send(const Host& from, std::string datagram, const UdpAddress& to)

@@ -50,6 +50,7 @@ struct Host {
     std::optional<std::string> failure{}; // of its last start
     int side = 0;                         // of a partition
     Duration nextStall{};                 // its state machine takes this long for the next entry
+    bool throwsNext = false;              // … or throws at it
     NodeStatus whileStalled{};            // what status() showed at the end of the last stall
     Duration everyStall{};                // … and this long for every entry
     Time diskHangsUntil{};
@@ -89,6 +90,9 @@ public:
     Answer await(Host& host, decltype(ClientRequest::body) body); // submits it, and runs until it is answered
     void administer(Host& host, const AdminOrder& order, Answered answered);
     void forceRecovery(Host& host);
+    std::uint64_t subscribe(Host& host, Index from, Answered receiver);
+    // As NodeChannel::backUp() does after its barrier. None if the node has stopped for another reason than its files.
+    std::optional<File> backUp(Host& host);
 
     void send(const Host& from, std::string datagram, const UdpAddress& to);
 

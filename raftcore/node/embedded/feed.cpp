@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/node/embedded/feed.h"
+
+#include "raftcore/node/embedded/exceptions.h"
+
+#include <utility>
+
+namespace raft {
+
+namespace {
+
+std::size_t memoryOf(const RequestAccepted& batch)
+{
+    std::size_t bytes = 0;
+    for (const EntryPtr& entry : batch.entries)
+        bytes += sizeof(Entry) + entry->data.size();
+    return bytes;
+}
+
+} // namespace
+
+Feed::Feed(Receiver receiver, Schedule schedule, std::function<void()> wakeNode)
+    : m_receiver(std::move(receiver))
+    , m_wakeNode(std::move(wakeNode))
+    , m_schedule(std::move(schedule))
+{ }
+
+void Feed::push(RequestAccepted batch)
+{
+    const std::scoped_lock lock(m_mutex);
+    if (m_end)
+        return;
+    m_bytes += memoryOf(batch);
+    m_batches.push_back(std::move(batch));
+    proceed();
+}
+
+// A subscriber that keeps up gets all that was applied before its end. One that is far behind must not delay
+// unsubscribe() or the node's stop.
+void Feed::end(Why reason)
+{
+    const std::scoped_lock lock(m_mutex);
+    if (m_end)
+        return;
+    const bool isAwaited =
+        std::holds_alternative<why::Aborted>(reason) || std::holds_alternative<why::NodeStopped>(reason);
+    if (isAwaited && m_bytes >= farBehindBytes)
+        dropBatches();
+    m_end = std::move(reason);
+    proceed();
+}
+
+std::size_t Feed::backlog()
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_bytes;
+}
+
+std::optional<Why> Feed::reasonOfEnd()
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_end;
+}
+
+void Feed::dropBatches()
+{
+    m_batches.clear();
+    m_bytes = 0;
+}
+
+void Feed::proceed()
+{
+    if ((m_end || !m_batches.empty()) && !std::exchange(m_isScheduled, true))
+        m_schedule(shared_from_this());
+}
+
+// Each call may cost a change of thread, so small batches travel together.
+Answer Feed::takeNext()
+{
+    const std::scoped_lock lock(m_mutex);
+    if (m_batches.empty())
+        return RequestRejected{*m_end};
+    const std::size_t before = m_bytes;
+    RequestAccepted joined;
+    for (; !m_batches.empty() && before - m_bytes < batchBytes / 2; m_batches.pop_front()) {
+        const RequestAccepted& batch = m_batches.front();
+        m_bytes -= memoryOf(batch);
+        joined.entries.insert(joined.entries.end(), batch.entries.begin(), batch.entries.end());
+        joined.indexes.insert(joined.indexes.end(), batch.indexes.begin(), batch.indexes.end());
+        joined.lastIndex = batch.lastIndex;
+    }
+    if (before >= farBehindBytes && !m_end)
+        m_wakeNode();
+    return joined;
+}
+
+void Feed::serve()
+{
+    const Answer next = takeNext();
+    const std::optional<std::string> thrown = exceptionOf([&] { m_receiver(next); });
+    if (std::holds_alternative<RequestRejected>(next)) {
+        m_receiver = nullptr;
+        m_schedule = nullptr; // It may own this feed. Nobody reads it again, because m_isScheduled stays set.
+        return;
+    }
+    const std::scoped_lock lock(m_mutex);
+    if (thrown) {
+        dropBatches();
+        if (!std::exchange(m_end, why::Aborted{*thrown}))
+            m_wakeNode();
+    }
+    m_isScheduled = false;
+    proceed();
+}
+
+} // namespace raft
