@@ -21,14 +21,6 @@ struct Contents {
     std::string notes{}; // see Disk::setNotes()
 };
 
-// Totals since the disk object was made, over all incarnations.
-struct DiskStatistics {
-    std::uint64_t writes = 0;       // `Persist`s that became durable
-    std::uint64_t transactions = 0; // one fsync of the write-ahead log each
-    std::uint64_t entries = 0;      // log entries in them
-    std::uint64_t checkpoints = 0;  // the write-ahead log was carried over into the database
-};
-
 // The disk of one node. The object outlives the node: kill and restart are abandon() and open().
 //
 // Thread: all functions belong to the thread in which the object lives (move it with its parent); the handlers

@@ -86,7 +86,6 @@ void DiskThread::end()
     {
         const std::lock_guard lock(m_mutex);
         m_ending = true;
-        m_stalled = false;
         m_changed.notify_all();
     }
     wait();
@@ -110,25 +109,6 @@ std::vector<DiskThread::Notice> DiskThread::takeNotices()
 {
     const std::lock_guard lock(m_mutex);
     return std::exchange(m_notices, {});
-}
-
-DiskStatistics DiskThread::statistics() const
-{
-    const std::lock_guard lock(m_mutex);
-    return m_statistics;
-}
-
-bool DiskThread::hasBegunAll() const
-{
-    const std::lock_guard lock(m_mutex);
-    return m_orders.empty();
-}
-
-void DiskThread::setStalled(bool stalled)
-{
-    const std::lock_guard lock(m_mutex);
-    m_stalled = stalled;
-    m_changed.notify_all();
 }
 
 void DiskThread::run()
@@ -232,12 +212,6 @@ DiskThread::Work DiskThread::next(bool waits)
     return batch;
 }
 
-void DiskThread::hold()
-{
-    std::unique_lock lock(m_mutex);
-    m_changed.wait(lock, [this] { return m_ending || !m_stalled; });
-}
-
 void DiskThread::notify(Notice notice)
 {
     bool first = false;
@@ -291,26 +265,13 @@ void DiskThread::carryOut(SqliteFile& file, const Batch& batch)
 {
     if (!m_usable)
         return; // the failure has been reported, or the open was refused
-    hold();
     const auto written = m_late ? Result<Ok>(*m_late) : writeBatch(file, batch);
     if (!written)
         return fail(file, batch.front().token, written.error());
-    {
-        const std::lock_guard lock(m_mutex);
-        m_statistics.writes += batch.size();
-        m_statistics.transactions += 1;
-        for (const Persist& persist : batch)
-            m_statistics.entries += persist.entries.size();
-    }
     notify(Finished{batch.back().token});
     // Only now, when nobody waits for it.
-    const auto checkpointed = file.checkpointIfLong();
-    if (!checkpointed) {
+    if (const auto checkpointed = file.checkpointIfLong(); !checkpointed)
         m_late = checkpointed.error();
-    } else if (*checkpointed) {
-        const std::lock_guard lock(m_mutex);
-        ++m_statistics.checkpoints;
-    }
 }
 
 Result<Ok> DiskThread::writeBatch(SqliteFile& file, const Batch& batch)

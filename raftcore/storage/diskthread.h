@@ -55,9 +55,6 @@ public:
     void wipe(bool hasForgotten);
     void end(); // carries out what is in the queue and stops; returns when it has
     std::vector<Notice> takeNotices();
-    DiskStatistics statistics() const;
-    bool hasBegunAll() const;
-    void setStalled(bool stalled);
 
 protected:
     void run() override;
@@ -91,7 +88,6 @@ private:
     void writeSlice(SqliteFile& file);
     void tend(SqliteFile& file);
     void fail(SqliteFile& file, WriteToken token, const Error& error);
-    void hold();
     void notify(Notice notice);
     void carryOut(SqliteFile& file, Open& open);
     void carryOut(SqliteFile& file, const Batch& batch);
@@ -104,12 +100,10 @@ private:
     const std::shared_ptr<Volume> m_volume; // null: the file stays where it is
     const std::function<void()> m_wake;
 
-    mutable std::mutex m_mutex;
+    std::mutex m_mutex;
     std::condition_variable m_changed;
     std::deque<Order> m_orders; // these under m_mutex
     std::vector<Notice> m_notices;
-    DiskStatistics m_statistics;
-    bool m_stalled = false;
     bool m_ending = false;
 
     std::uint64_t m_run = 0;           // these on this thread only

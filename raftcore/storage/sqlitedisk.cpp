@@ -86,21 +86,6 @@ void SqliteDisk::wipe(bool hasForgotten)
     m_thread->wipe(hasForgotten);
 }
 
-DiskStatistics SqliteDisk::statistics() const
-{
-    return m_thread->statistics();
-}
-
-void SqliteDisk::setStalled(bool stalled)
-{
-    m_thread->setStalled(stalled);
-}
-
-bool SqliteDisk::hasBegunAll() const
-{
-    return m_thread->hasBegunAll();
-}
-
 void SqliteDisk::deliver()
 {
     const QPointer<SqliteDisk> self(this); // a handler may delete the disk …

@@ -32,11 +32,6 @@ public:
     void close() override;
     void abandon() override;
     void wipe(bool hasForgotten) override;
-    DiskStatistics statistics() const;
-
-    // Real trouble on demand: every transaction waits until the stall is over, and counts as begun.
-    void setStalled(bool stalled);
-    bool hasBegunAll() const; // nothing waits in the queue; what was handed over is under way or done
 
 private:
     void deliver();

@@ -103,8 +103,6 @@ public:
         return samples;
     }
 
-    DiskStatistics statistics() const { return m_disk.statistics(); }
-
 private:
     Persist next(std::size_t count)
     {
@@ -136,18 +134,13 @@ void measure(const QString& directory, const char* name, std::size_t count, std:
     QTemporaryDir place(directory + QStringLiteral("/bench-XXXXXX"));
     Run run(place.path());
     run.writes(200, 1, 1); // the write-ahead log has its length from here on
-    const auto before = run.statistics();
     const double cpuBegin = cpuMicroseconds();
     const auto begin = Clock::now();
     print(name, run.writes(count, entries, outstanding));
     const double elapsed = microseconds(Clock::now() - begin);
     const double cpu = cpuMicroseconds() - cpuBegin;
-    const auto after = run.statistics();
     const auto total = static_cast<double>(count * entries);
-    std::printf("%44s %.0f entries/s, %.2f us CPU an entry, %llu transactions, %llu checkpoints\n", "",
-                total * 1e6 / elapsed, cpu / total,
-                static_cast<unsigned long long>(after.transactions - before.transactions),
-                static_cast<unsigned long long>(after.checkpoints - before.checkpoints));
+    std::printf("%44s %.0f entries/s, %.2f us CPU an entry\n", "", total * 1e6 / elapsed, cpu / total);
 }
 
 } // namespace

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(tst_sqlitedisk SOURCES tst_sqlitedisk.cpp diskfixture.h LINK raftcore_storage LABELS storage utilities)
+raftarium_test(tst_sqlitedisk SOURCES tst_sqlitedisk.cpp diskfixture.h LINK raftcore_storage SQLite3::SQLite3 LABELS storage utilities)
 raftarium_test(tst_diskdamage SOURCES tst_diskdamage.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_diskkill SOURCES tst_diskkill.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_memorydisk SOURCES tst_memorydisk.cpp diskfixture.h LINK raftcore_storage LABELS storage)

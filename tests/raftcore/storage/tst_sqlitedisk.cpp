@@ -12,6 +12,10 @@
 #include <QTest>
 #include <QThread>
 
+#include <atomic>
+#include <sqlite3.h>
+#include <thread>
+
 namespace tst_sqlitedisk {
 
 using namespace raft;
@@ -20,6 +24,22 @@ using raft::storage::test::Model;
 using raft::storage::test::same;
 
 namespace {
+
+std::atomic<bool> isStalled, hasBegun;
+
+// Each commit waits inside SQLite for as long as `isStalled` is set.
+int addStall(sqlite3* connection, char**, const sqlite3_api_routines*)
+{
+    const auto stall = [](void*) {
+        hasBegun = isStalled.load();
+        while (isStalled)
+            QThread::msleep(1);
+        hasBegun = false;
+        return 0;
+    };
+    sqlite3_commit_hook(connection, stall, nullptr);
+    return SQLITE_OK;
+}
 
 // A disk with what it reported.
 struct Rig {
@@ -30,6 +50,7 @@ struct Rig {
             {[this](WriteToken token) { finished.push_back(token); },
              [this](WriteToken token, const std::string& error) { failed.emplace_back(token, error); }});
     }
+    ~Rig() { isStalled = false; }
     WriteToken lastFinished() const { return finished.empty() ? WriteToken() : finished.back(); }
 
     std::unique_ptr<SqliteDisk> disk;
@@ -37,12 +58,20 @@ struct Rig {
     std::vector<std::pair<WriteToken, std::string>> failed;
 };
 
+int transactionsOf(const QString& path)
+{
+    SqliteConnection reader(path);
+    return reader.open(SqliteConnection::Access::ReadOnly) ? reader.value(QStringLiteral("SELECT writes FROM state"))->toInt() : -1;
+}
+
 } // namespace
 
 class TestSqliteDisk : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase() { sqlite3_auto_extension(reinterpret_cast<void (*)()>(addStall)); }
+    void cleanupTestCase() { sqlite3_reset_auto_extension(); }
     void init() { m_directory = std::make_unique<QTemporaryDir>(); }
 
     void aNewDiskIsEmptyAndHasAnIdOfItsOwn();
@@ -56,7 +85,7 @@ private Q_SLOTS:
     void abandonedWritesAreDroppedButOneInFlightIsReported();
     void aLateReportComesBeforeTheNextIncarnationOpens();
     void closingWritesEverything();
-    void destructionWhileStalledDoesNotHang();
+    void destructionFinishesOnlyTheWriteInFlight();
     void aHandlerMayDeleteTheDisk();
     void openLaterDoesNotBlockAndCanBeAbandoned();
     void aFullDiskFailsOnceAndTakesNothingMore();
@@ -125,10 +154,10 @@ void TestSqliteDisk::aConflictingSuffixIsReplacedInOneTransaction()
     QVERIFY(rig.disk->open());
     rig.disk->write(model.write(Term(1), {"a", "b", "c", "d"}));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(1));
-    const auto before = rig.disk->statistics();
+    const int before = transactionsOf(path());
     rig.disk->write(model.write(Term(2), {"e"}, Index(2)));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(2));
-    QCOMPARE(rig.disk->statistics().transactions, before.transactions + 1);
+    QCOMPARE(transactionsOf(path()), before + 1);
     rig.disk->abandon();
     const auto contents = rig.disk->open();
     QVERIFY(contents);
@@ -186,16 +215,14 @@ void TestSqliteDisk::waitingWritesShareOneTransactionAndOneEvent()
     Model model;
     Rig rig(path());
     QVERIFY(rig.disk->open());
-    rig.disk->setStalled(true);
+    isStalled = true;
     rig.disk->write(model.write(Term(1), {"first"}));
     for (int i = 0; i < 50; ++i)
         rig.disk->write(model.write(Term(1), {"more"}));
-    rig.disk->setStalled(false);
+    isStalled = false;
     QTRY_COMPARE(rig.lastFinished(), WriteToken(51));
-    const auto statistics = rig.disk->statistics();
-    QCOMPARE(statistics.writes, std::uint64_t{51});
-    QCOMPARE(statistics.entries, std::uint64_t{51});
-    QVERIFY2(statistics.transactions <= 2, std::to_string(statistics.transactions).c_str());
+    const int transactions = transactionsOf(path()) - 1; // The first has counted the start.
+    QVERIFY2(transactions == 1 || transactions == 2, std::to_string(transactions).c_str());
     QVERIFY(rig.finished.size() <= 2);
 }
 
@@ -206,14 +233,14 @@ void TestSqliteDisk::abandonedWritesAreDroppedButOneInFlightIsReported()
     QVERIFY(rig.disk->open());
     rig.disk->write(model.write(Term(1), {"durable"}));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(1));
-    rig.disk->setStalled(true);
+    isStalled = true;
     rig.disk->write(model.write(Term(1), {"in flight"}));
     const Restored expected = model.state;
-    QTRY_VERIFY(rig.disk->hasBegunAll()); // the thread has taken it
+    QTRY_VERIFY(hasBegun); // the thread has taken it
     rig.disk->write(model.write(Term(1), {"dropped"}));
     rig.disk->abandon();
     QVERIFY(!rig.disk->isOpen());
-    rig.disk->setStalled(false);
+    isStalled = false;
     QTRY_COMPARE(rig.lastFinished(), WriteToken(2));
     const auto contents = rig.disk->open();
     QVERIFY(contents);
@@ -227,11 +254,11 @@ void TestSqliteDisk::aLateReportComesBeforeTheNextIncarnationOpens()
     Model model;
     Rig rig(path());
     QVERIFY(rig.disk->open());
-    rig.disk->setStalled(true);
+    isStalled = true;
     rig.disk->write(model.write(Term(1), {"late"}));
-    QTRY_VERIFY(rig.disk->hasBegunAll());
+    QTRY_VERIFY(hasBegun);
     rig.disk->abandon();
-    rig.disk->setStalled(false);
+    isStalled = false;
     const auto contents = rig.disk->open(); // no event was handled in between
     QVERIFY(contents);
     QCOMPARE(rig.finished, std::vector<WriteToken>{WriteToken(1)});
@@ -257,16 +284,24 @@ void TestSqliteDisk::closingWritesEverything()
     QVERIFY(same(contents->restored, model.state));
 }
 
-void TestSqliteDisk::destructionWhileStalledDoesNotHang()
+void TestSqliteDisk::destructionFinishesOnlyTheWriteInFlight()
 {
     Model model;
     Rig rig(path());
     QVERIFY(rig.disk->open());
-    rig.disk->setStalled(true);
+    isStalled = true;
     rig.disk->write(model.write(Term(1), {"in flight"}));
-    QTRY_VERIFY(rig.disk->hasBegunAll());
-    rig.disk->write(model.write(Term(1), {"dropped"}));
+    QTRY_VERIFY(hasBegun);
+    Persist waiting = model.write(Term(1), {"dropped"});
+    const EntryPtr entry = waiting.entries.front();
+    rig.disk->write(std::move(waiting));
+    std::thread release([&entry, holders = entry.use_count()] {
+        while (entry.use_count() == holders) // until the disk has dropped it
+            QThread::msleep(1);
+        isStalled = false;
+    });
     rig.disk.reset();
+    release.join();
     QVERIFY(rig.finished.empty());
     Rig next(path());
     const auto contents = next.disk->open();
@@ -494,10 +529,9 @@ void TestSqliteDisk::aLongLogIsCheckpointedAndReadBack()
         rig.disk->write(model.write(Term(1), std::move(data)));
     }
     QTRY_COMPARE_WITH_TIMEOUT(rig.lastFinished(), WriteToken(700), 60000); // 700 syncs take their time on a busy machine
-    QCOMPARE(rig.disk->statistics().entries, std::uint64_t{17'500});
     rig.disk->write(model.write(Term(2), {"last"}));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(701));
-    QVERIFY(rig.disk->statistics().checkpoints > 0);
+    QVERIFY(QFileInfo(path()).size() > 200'000); // Only a checkpoint writes to the database itself.
     rig.disk->abandon();
     const auto contents = rig.disk->open();
     QVERIFY(contents);
