@@ -5,15 +5,18 @@
 
 #include <QFileInfo>
 #include <QOperatingSystemVersion>
+#include <QtEndian>
 
 namespace raft::storage {
 
 namespace {
 
-QByteArray headerOf(QFile& file)
+// All places and sizes here are a part of SQLite's file formats.
+constexpr qint64 databaseHeaderBytes = 100, logHeaderBytes = 32, frameHeaderBytes = 24, saltInFrame = 8;
+
+QByteArray bytesAt(QFile& file, qint64 place, qint64 count)
 {
-    constexpr qint64 headerBytes = 100; // in SQLite's file format
-    return file.isOpen() && file.seek(0) ? file.read(headerBytes) : QByteArray();
+    return file.isOpen() && file.seek(place) ? file.read(count) : QByteArray();
 }
 
 } // namespace
@@ -24,7 +27,7 @@ OpenFiles::OpenFiles(const QString& database)
     , m_index(QFileInfo(database).canonicalFilePath() + QStringLiteral("-shm"))
 {
     constexpr QIODevice::OpenMode mode = QIODevice::ReadOnly | QIODevice::Unbuffered;
-    // These places are a part of SQLite's file format. Its source calls them SHARED_FIRST, SHARED_SIZE and UNIX_SHM_DMS.
+    // SQLite's source calls these places SHARED_FIRST, SHARED_SIZE and UNIX_SHM_DMS.
     constexpr std::int64_t sharedFirst = 0x4000'0002, sharedSize = 510, indexInUse = 128;
     if (m_database.open(mode))
         platform::holdSharedLock(m_database.handle(), sharedFirst, sharedSize);
@@ -45,15 +48,38 @@ std::optional<QString> OpenFiles::findUnlinked() const
 
 std::optional<QString> OpenFiles::findOverwritten()
 {
-    if (headerOf(m_database) != m_header)
+    if (bytesAt(m_database, 0, databaseHeaderBytes) != m_header)
         return m_database.fileName();
-    // If the log was emptied, SQLite has written behind a hole, which reads as zeros.
-    return headerOf(m_log).startsWith('\0') ? std::optional(m_log.fileName()) : std::nullopt;
+    const quint32 formerFrames = m_indexHeader.frames;
+    if (!readIndex())
+        return m_index.fileName();
+    // An older or emptied log lacks the frames that the index counts. SQLite goes on writing behind that gap, so the last
+    // frame of the former check must be there too. A frame that is left over from before a checkpoint has another salt.
+    const qint64 pageBytes = m_indexHeader.pageBytes == 1 ? 65'536 : m_indexHeader.pageBytes;
+    const QByteArrayView salt(m_indexHeader.salt.data(), std::ssize(m_indexHeader.salt));
+    for (const quint32 frame : {std::min(formerFrames, m_indexHeader.frames), m_indexHeader.frames}) {
+        const qint64 place = logHeaderBytes + ((qint64{frame} - 1) * (frameHeaderBytes + pageBytes));
+        if (frame > 0 && bytesAt(m_log, place + saltInFrame, salt.size()) != salt)
+            return m_log.fileName();
+    }
+    return std::nullopt;
+}
+
+bool OpenFiles::readIndex()
+{
+    const QByteArray bytes = bytesAt(m_index, 0, sizeof(IndexHeader));
+    const auto header =
+        bytes.size() == sizeof(IndexHeader) ? qFromUnaligned<IndexHeader>(bytes.data()) : IndexHeader();
+    if (header.version == 0
+        || static_cast<qint32>(header.commits - m_indexHeader.commits) < 0) // The count wraps.
+        return false;
+    m_indexHeader = header;
+    return true;
 }
 
 void OpenFiles::noteCheckpoint()
 {
-    m_header = headerOf(m_database);
+    m_header = bytesAt(m_database, 0, databaseHeaderBytes);
 }
 
 bool OpenFiles::flushLog() const

@@ -3,6 +3,7 @@
 
 #include <QFile>
 
+#include <array>
 #include <optional>
 
 namespace raft::storage {
@@ -24,13 +25,22 @@ public:
     // Each returns the name of one such file, if there is any.
     std::optional<QString> findUnlinked() const; // Its path leads nowhere, or to another file.
     std::optional<QString> findOverwritten();    // Another program has replaced its bytes.
+    bool readIndex(); // False if it was emptied or is an older one. SQLite maps it, and would die of SIGBUS.
 
     void noteCheckpoint(); // which is the only write to the database itself
     bool flushLog() const; // out of a Mac's drive cache, where SQLite leaves a commit; false with errno
 
 private:
+    struct IndexHeader { // SQLite's WalIndexHdr, up to its checksum
+        quint32 version, unused, commits;
+        quint16 flags, pageBytes;
+        quint32 frames, pages;
+        std::array<char, 8> frameChecksum, salt;
+    };
+
     QFile m_database, m_log, m_index;
     QByteArray m_header; // of the database; it changes whenever a page is allocated or freed
+    IndexHeader m_indexHeader{};
 };
 
 } // namespace raft::storage

@@ -74,6 +74,8 @@ Result<Contents> SqliteFile::open()
             return message::foreignWal(m_options.path, m_options.path + QStringLiteral("-wal"));
         if (!found)
             return found.error();
+        if (m_witness->writesOf(found->meta.disk) && FileLock::isHeld(m_witness->path()))
+            return message::inUse(m_options.path, {}, 0, {});
         // A node that recovers on a copy promises nothing about its past, whatever the former database's witness says.
         const bool isCopy = m_options.marksOpen && (found->meta.rejoining || m_options.isRestored);
         if (const auto whole = isCopy ? Ok{} : compareWithWitness(*found, contents.remarks); !whole)
@@ -318,7 +320,7 @@ Result<Ok> SqliteFile::transact(const std::function<Result<Ok>()>& change)
     if (!m_writer)
         return message::cannotUse(m_options.path,
                                   QCoreApplication::translate("raft::storage", "it is not open"));
-    auto done = m_writer->begin();
+    auto done = m_files->readIndex() ? m_writer->begin() : message::displaced(m_options.path);
     if (done)
         done = change();
     if (done)
@@ -473,6 +475,8 @@ Result<bool> SqliteFile::checkpointIfLong()
 
 void SqliteFile::close()
 {
+    if (m_writer && !m_isDisplaced) // SQLite would copy a replaced write-ahead log into the database.
+        (void)checkPlace();
     if (std::exchange(m_isMarked, false) && m_writer) // if this fails, the mark stays, which is the safe side
         (void)m_connection->execute(QStringLiteral("DELETE FROM meta WHERE key = 'open'"));
     m_slices.reset();

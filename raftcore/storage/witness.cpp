@@ -87,6 +87,7 @@ void Witness::open(const std::string& diskId)
         QFile::rename(path(), m_ownPath);
     m_file.setFileName(m_ownPath);
     [[maybe_unused]] const bool opened = m_file.open(QIODevice::ReadWrite | QIODevice::Unbuffered);
+    m_lock.emplace(path().toStdString()).lock();
 }
 
 void Witness::write(std::uint64_t writes)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/platform/lockfile.h"
+
 #include <QFile>
 #include <QString>
 
@@ -38,6 +40,7 @@ private:
 
     QString m_ownPath;
     QFile m_file;
+    std::optional<platform::LockFile> m_lock; // It lasts when a script deletes the database's lock file as stale.
     std::string m_diskId;
     QByteArray m_written; // empty if that has failed
 };

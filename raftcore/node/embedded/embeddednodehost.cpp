@@ -145,12 +145,14 @@ void EmbeddedNode::answerRange(const std::string& client, std::uint64_t serial, 
 
 void EmbeddedNode::publishStatus(bool withFollowers)
 {
+    const Raft& raft = m_replica->raft();
     if (!isAlive())
-        return m_status.update([this](NodeStatus& status) {
+        return m_status.update([&](NodeStatus& status) {
             status = {};
             status.hasLostFiles = m_hasLostFiles;
+            status.lastIndex = raft.log().lastIndex(); // By these, the user chooses the node to restore from.
+            status.lastTerm = raft.log().lastTerm();
         });
-    const Raft& raft = m_replica->raft();
     const Addresses& known = m_peers->addresses();
     const bool haveMembersChanged = m_publishedAddresses != m_peers->addressesVersion();
     m_publishedAddresses = m_peers->addressesVersion();

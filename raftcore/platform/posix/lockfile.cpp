@@ -23,6 +23,7 @@ LockFile::~LockFile()
 {
     if (m_isClaimed && isAtPath(m_descriptor, m_path))
         ::unlink(m_path.c_str());
+    ::flock(m_descriptor, LOCK_UN); // A forked child would keep it.
     if (isOpen())
         ::close(m_descriptor);
 }

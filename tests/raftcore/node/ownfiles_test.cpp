@@ -64,7 +64,8 @@ private Q_SLOTS:
         for (const char* script :
              {"rm -r data", "rm data/*", "mv data moved", "rm -r data; cp -r old data", "cp old/* data",
               "cp backup data/S1.db", "mv old/S1.db data", "rm data/S1.db", "rm data/S1.db-wal",
-              "rm data/S1.db-shm", "rm data/S1.witness", ": >data/S1.db-wal"})
+              "rm data/S1.db-shm", "rm data/S1.witness", ": >data/S1.db-wal", "cp old/S1.db-wal data",
+              ": >data/S1.db-shm", "cp index data/S1.db-shm", "truncate -s0 data/*"})
             QTest::newRow(script) << script;
     }
     void aNodeWhoseFilesAreGoneAcceptsNothingAndCanBeRescued()
@@ -74,17 +75,45 @@ private Q_SLOTS:
             Texts node = started(m_options);
             IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
             QVERIFY(node.channel().backUp(pathOf("backup"))
-                    && shell("mkdir old; cp data/S1.db data/*-wal data/*.witness old"));
+                    && shell("mkdir old; cp data/S1.db data/*-wal data/*.witness old; cp data/*-shm index"));
             IS(codeOf(node.send(Append{{"b"}}).get()), "ok");
             QVERIFY(shell(script));
             QVERIFY(mentions(codeOf(node.send(Append{{"c"}}).get()), "node-"));
             QTRY_VERIFY_WITH_TIMEOUT(hasLogged("while the node ran") && hasLogged("backUp()"), patienceMs);
             QVERIFY(node.status().hasLostFiles && !hasLogged("No acknowledged write was lost"));
-            QVERIFY(node.channel().backUp(pathOf("rescue")));
+            const auto rescued = node.channel().backUp(pathOf("rescue"));
+            QVERIFY(rescued && *rescued == node.status().lastIndex && node.status().lastTerm == Term(1));
         }
         QVERIFY(RaftNode::restore(pathOf("rescue"), on("new.db")));
         Texts restored = started(on("new.db"));
         QVERIFY(valuesOf(restored).starts_with("a,b"));
+    }
+
+    // Between the copy and its return, the log passes through any number of checkpoints.
+    void anOlderWriteAheadLogLosesNothingUnnoticed_data()
+    {
+        QTest::addColumn<int>("entries");
+        QTest::addColumn<bool>("appends");
+        for (const int entries : {1, 7, 30, 90}) {
+            QTest::addRow("%d, then an append", entries) << entries << true;
+            QTest::addRow("%d, then a stop", entries) << entries << false;
+        }
+    }
+    void anOlderWriteAheadLogLosesNothingUnnoticed()
+    {
+        QFETCH(const int, entries);
+        QFETCH(const bool, appends);
+        {
+            Texts node = started(m_options);
+            for (int k = 0; k < 5 + entries; ++k) {
+                QVERIFY(k != 5 || shell("cp data/S1.db-wal old"));
+                IS(codeOf(node.send(Append{{std::string(30'000, 'x')}}).get()), "ok");
+            }
+            QVERIFY(shell("cp old data/S1.db-wal"));
+            QVERIFY(!appends || mentions(codeOf(node.send(Append{{"c"}}).get()), "node-"));
+        }
+        QVERIFY(shell("head -c 15 data/S1.db | grep -q 'SQLite format 3'"));
+        QVERIFY(!errorOf(m_options).empty());
     }
 
     void anIdleNodeNoticesItTooAndLeavesTheNewFilesAlone()
@@ -130,6 +159,14 @@ private Q_SLOTS:
         IS(errorOf(on("hard.db")), "");
         const Texts node = started(on("real.db"));
         QVERIFY(mentions(errorOf(on("hard.db")), "hard link"));
+    }
+
+    void aDeletedLockFileLetsNoSecondNodeIn()
+    {
+        Texts node = started(m_options);
+        QVERIFY(shell("rm data/*.lock"));
+        QVERIFY(mentions(errorOf(m_options), "already open"));
+        IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
     }
 
     void twinsHaveAWitnessEach()
