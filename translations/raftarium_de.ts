@@ -811,8 +811,8 @@
         <translation>Die Zustandsmaschine kann keine Sicherung anlegen, weil diese auf den Knoten wartet.</translation>
     </message>
     <message>
-        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or back up another member.</source>
-        <translation>Es wurde keine Sicherung angelegt, weil dieser Knoten nicht bestätigen kann, dass er die neuesten Schreibvorgänge hat (%1). Versuchen Sie es erneut, oder sichern Sie ein anderes Mitglied.</translation>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Back up a member that has a leader, or stop this one and copy its files.</source>
+        <translation>Es wurde keine Sicherung angelegt, weil dieser Knoten nicht bestätigen kann, dass er die neuesten Schreibvorgänge hat (%1). Sichern Sie ein Mitglied, das einen Leader hat, oder beenden Sie diesen Knoten und kopieren Sie seine Dateien.</translation>
     </message>
 </context>
 <context>

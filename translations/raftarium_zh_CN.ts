@@ -811,8 +811,8 @@
         <translation>不能在状态机中备份，因为备份需要等待节点。</translation>
     </message>
     <message>
-        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or back up another member.</source>
-        <translation>未能备份，因为本节点无法确认自己拥有最新的写入（%1）。请重试，或备份另一个成员。</translation>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Back up a member that has a leader, or stop this one and copy its files.</source>
+        <translation>未能备份，因为本节点无法确认自己拥有最新的写入（%1）。请备份一个有领导者的成员，或停止本节点并复制它的文件。</translation>
     </message>
 </context>
 <context>

@@ -33,7 +33,7 @@ struct NodeOptions {
     std::uint64_t snapshotEntries = 10'000, snapshotBytes = 64U << 20U, keptEntries = 64;
     std::uint64_t maxSessions = 1'000; // of all clients of the cluster; the least recently used one expires
     std::uint64_t seed = 0;       // of the election timeouts; 0 = from the system
-    std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // null: the cluster is a plain log
+    std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // without it, the cluster is a plain log
     // Sees what the node decides, on the node's thread; null: nobody does.
     std::function<void(const Observation&)> observer{};
     std::function<void(const std::string&)> failed{}; // the node has stopped by itself, and why; on the callback thread

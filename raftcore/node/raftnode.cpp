@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QPointer>
 #include <QRandomGenerator>
 #include <QThreadPool>
 #include <QUuid>
@@ -129,7 +130,6 @@ public:
     std::unique_ptr<UdpNode> node;
     SharedStatus status;
     std::atomic<quint64> posted = 0, subscribed = 0;
-    QThreadPool callbacks, readers, subscribers; // The readers copy and decode ranges.
 
     std::mutex mutex;
     std::uint64_t nextSerial = 1;                // under mutex
@@ -142,6 +142,7 @@ public:
     std::vector<ClientRequest> inbox;                // under mutex
     std::vector<Finish> due;                         // under mutex
     bool isClosing = false;                          // under mutex; `node` is there until it is set
+    QThreadPool callbacks, readers, subscribers;     // The readers copy and decode ranges. These go first, and wait.
 
     std::vector<ClientRequest> takeInbox()
     {
@@ -279,8 +280,15 @@ NodeChannel::~NodeChannel()
     // What was asked too late to be carried over. Nothing is admitted any more, so only this thread uses the map.
     while (!m_impl->waiting.empty())
         m_impl->answered(m_impl->waiting.begin()->first, RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
-    m_impl->subscribers.waitForDone();
-    m_impl->callbacks.waitForDone();
+    bool isCalledBack = false;
+    for (QThreadPool* pool : {&m_impl->subscribers, &m_impl->callbacks}) {
+        if (pool->contains(QThread::currentThread()))
+            isCalledBack = true;
+        else
+            pool->waitForDone();
+    }
+    if (isCalledBack) // This thread cannot wait for itself.
+        QThreadPool::globalInstance()->start([impl = m_impl.release()] { delete impl; });
 }
 
 // A pointer to `context` could dangle at any moment in another thread. Qt ends a connection under a lock of its own.
@@ -325,7 +333,7 @@ void NodeChannel::trim(Index upTo, Done done) { submit(Trim{upTo}, callingBack(s
 
 quint64 NodeChannel::subscribe(Index from, Done receiver)
 {
-    const auto schedule = [this](std::shared_ptr<Feed> feed) { m_impl->subscribers.start([feed = std::move(feed)] { feed->serve(); }); };
+    const auto schedule = [impl = m_impl.get()](std::shared_ptr<Feed> feed) { impl->subscribers.start([feed = std::move(feed)] { feed->serve(); }); };
     return m_impl->subscribe(from, m_impl->newFeed(std::move(receiver), schedule));
 }
 
@@ -370,7 +378,7 @@ Result<Index> NodeChannel::backUp(const QString& path)
             taken->set_value(node->backUpLater());
         else
             taken->set_value(Error{QCoreApplication::translate("RaftNode", "No backup was made, because this node cannot confirm that it has the "
-                                                                           "newest writes (%1). Try again, or back up another member.")
+                                                                           "newest writes (%1). Back up a member that has a leader, or stop this one and copy its files.")
                                        .arg(QString::fromStdString(std::string(codeOf(rejected->reason)))).toStdString()});
         return Finish();
     });
@@ -391,7 +399,10 @@ void NodeChannel::forceRecovery()
 quint64 NodeChannel::post(Body body)
 {
     const quint64 number = ++m_impl->posted;
-    request(std::move(body), [this, number](const Answer& answer) { Q_EMIT answered(number, answer); });
+    request(std::move(body), [channel = QPointer(this), number](const Answer& answer) {
+        if (channel)
+            Q_EMIT channel->answered(number, answer);
+    });
     return number;
 }
 
@@ -466,7 +477,10 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
         }
         QRandomGenerator& random = *QRandomGenerator::system();
         const auto sinceEpoch = std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch());
-        auto cluster = makeNewCluster(source.snapshot, source.log, source.notes, options, random.generate64(), sinceEpoch);
+        Result<NewCluster> cluster = Error{};
+        const auto make = [&] { cluster = makeNewCluster(source.snapshot, source.log, source.notes, options, random.generate64(), sinceEpoch); };
+        if (const auto thrown = exceptionOf(make))
+            return Error{OperatorLog::threw(*thrown)};
         if (!cluster)
             return cluster.error();
         if (source.meta.cluster != options.cluster)

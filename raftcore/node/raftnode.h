@@ -29,7 +29,7 @@ public:
 
     ~NodeChannel() override;
 
-    // Any thread. `done` is called once, on the channel's callback thread, and must not destroy the channel.
+    // Any thread. `done` is called once, on the channel's callback thread.
     void request(Body body, Done done);
     void submit(Body body, Prepare prepare); // These two take any thread too.
     void submit(const AdminOrder& order, Prepare prepare);

@@ -5,6 +5,7 @@
 #include "raftcore/wire/bytes.h"
 
 #include <sstream>
+#include <stdexcept>
 
 namespace raft {
 
@@ -26,7 +27,10 @@ void readAddresses(const std::string& text, Addresses& addresses)
 
 AddressBook::AddressBook(const std::function<std::unique_ptr<StateMachine>()>& makeMachine)
     : m_machine(makeMachine ? makeMachine() : std::make_unique<KeyValueMachine>())
-{ }
+{
+    if (!m_machine)
+        throw std::invalid_argument("the function in the option stateMachine has returned null");
+}
 
 std::string AddressBook::entryFor(const NodeId& id, const UdpAddress& address)
 {

@@ -115,6 +115,30 @@ private Q_SLOTS:
         IS(codes.get_future().get(), "okokokoka,b,c");
     }
 
+    void aCallbackOrSubscriberMayStopItsNode()
+    {
+        for (int round = 0; round < 20; ++round) {
+            std::optional<Texts> node = started(m_options);
+            const auto calls = std::make_shared<std::atomic<int>>();
+            std::latch asked(1), stopped(1);
+            const auto stop = [&, calls](const Reply&) {
+                if (++*calls > 1)
+                    return;
+                asked.wait();
+                node.reset();
+                stopped.count_down();
+            };
+            if (round % 2 == 0)
+                node->subscribe(Index(1), stop);
+            else
+                node->send(Append{{"a"}}, stop);
+            node->channel().post(AppendRequest{{"b"}, {}, {}});
+            asked.count_down();
+            stopped.wait();
+            QTRY_COMPARE_WITH_TIMEOUT(calls.use_count(), 2, patienceMs); // The channel has freed its copy.
+        }
+    }
+
     void theStateMachineGetsAnErrorInPlaceOfADeadlock()
     {
         m_options.stateMachine = [] { return std::make_unique<TouchyMachine>(); };
@@ -206,6 +230,13 @@ private Q_SLOTS:
             throw std::runtime_error("no machine");
         };
         QVERIFY(mentions(errorOf(m_options), "no machine"));
+        m_options.stateMachine = [] { return nullptr; };
+        QVERIFY(mentions(errorOf(m_options), "returned null"));
+
+        m_options.stateMachine = [] { return std::make_unique<TouchyMachine>(); };
+        const QString stopped = std::exchange(m_options.file, m_place->filePath("new.db"));
+        const auto restored = RaftNode::restore(stopped, m_options);
+        QVERIFY(!restored && mentions(restored.error().message, "failed in apply"));
     }
 
     // The log is far longer than what a node hands out in advance.
