@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Appends that a leader may have to refuse: those with a condition, and those to a full log.
+// Appends that a leader may have to refuse: those with a condition, those to a full log, and retries that have grown.
 //
 // If the leader's own log allows the batch, it appends it at once, because a commit proves that log right. A refusal
 // commits nothing. So the leader first confirms its commit index as for a read (dissertation §6.4), and then judges by
@@ -24,10 +24,18 @@ bool Requests::isLogFullFor(const OpenRequest& pending) const
     return committed().keptBytes() >= options().maxLogBytes && std::ranges::any_of(pending.entries, isKept);
 }
 
+// Its first serial belongs to a shorter batch, so only its end would take effect.
+bool Requests::hasGrown(const OpenRequest& pending) const
+{
+    return isEmbedded() && !pending.session.isZero()
+        && sessions().replyTo(pending.session, pending.entries.front().serial) != nullptr
+        && sessions().replyTo(pending.session, pending.entries.back().serial) == nullptr;
+}
+
 bool Requests::mayPropose(const OpenRequest& pending) const
 {
     const Log& log = raft().log();
-    return !isLogFullFor(pending)
+    return !isLogFullFor(pending) && !hasGrown(pending)
         && (!isConditional(pending)
             || committed().check(log, log.lastIndex(), std::get<AppendRequest>(pending.request.body))
                 == CommittedLog::Condition::Holds);
@@ -51,6 +59,8 @@ bool Requests::refuseIfCertain(OpenRequest& pending)
         : sessions().standingOf(pending.session, pending.entries.back().serial);
     if (standing == Outdated || standing == Unknown)
         answerFromTable(pending, standing, Term());
+    else if (hasGrown(pending))
+        refuse(pending, why::BadRequest{"the session has used this serial for a shorter batch"});
     else if (const auto condition = committed().check(log, last, append); condition != Holds)
         refuseAsMoved(pending, last, log.termAt(last).value_or(Term()), condition == Fails);
     else if (isLogFullFor(pending))

@@ -79,6 +79,7 @@ private:
     std::size_t countOtherValues(const OpenRequest& pending) const;
 
     bool isLogFullFor(const OpenRequest& pending) const;
+    bool hasGrown(const OpenRequest& pending) const;
     bool mayPropose(const OpenRequest& pending) const;
     bool refuseIfCertain(OpenRequest& pending);
     Next refusePassed(OpenRequest& pending);

@@ -111,6 +111,9 @@ private Q_SLOTS:
         Session second(first.id());
         IS(codeOf(second.retry(node, serial, {"a"}).get()), "ok");
         IS(codeOf(second.retry(node, serial, {"other"}).get()), "bad-request");
+        const Index end = node.status().lastIndex;
+        IS(codeOf(second.retry(node, serial, {"a", "grown"}).get()), "bad-request");
+        QCOMPARE(node.status().lastIndex, end);
         second.giveUp(serial);
         IS(codeOf(second.append(node, {"a", "b"}).get()), "ok");
         IS(codeOf(Session(first.id()).append(node, {"a"}).get()), "ok");
