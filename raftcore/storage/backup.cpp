@@ -110,19 +110,22 @@ Result<Inspected> readSource(const QString& from, const QString& to)
         return message::foreignWal(from, walOf(from));
     if (!found)
         return message::withoutAdvice(found.error());
+    if (found->isMarkedOpen && FileLock::isHeld(Witness(from).path()))
+        return message::sourceRuns(from);
     return found;
 }
 
 Result<Ok> writeCopy(const QString& to, const Inspected& contents)
 {
     const Log& log = contents.log;
-    return makeCopy(to, contents.meta, [&](DatabaseWriter& writer, schema::State& state) {
+    const auto fill = [&](DatabaseWriter& writer, schema::State& state) {
         state = contents.state;
         auto done = writer.insert(log.firstIndex(), log.slice(log.firstIndex(), log.lastIndex()));
         if (done && contents.snapshot)
             done = writer.setSnapshot(*contents.snapshot);
         return done && !contents.notes.empty() ? writer.setNotes(contents.notes) : done;
-    });
+    };
+    return makeDatabase(to, contents.meta, fill, NewFile::Copy);
 }
 
 } // namespace

@@ -223,7 +223,7 @@ QString ClusterDirectory::databasePath(NodeId node) const
 std::unique_ptr<SqliteDisk> ClusterDirectory::makeDisk(NodeId node, std::shared_ptr<Opening> opening) const
 {
     return std::make_unique<SqliteDisk>(
-        SqliteFileOptions{databasePath(node), node, m_manifest.clusterId, 0, false, std::move(opening)}, m_volume);
+        SqliteFileOptions{databasePath(node), node, m_manifest.clusterId, false, std::move(opening)}, m_volume);
 }
 
 Result<Ok> ClusterDirectory::saveTo(const QString& path, SaveMode mode, const Progress& progress,

@@ -222,33 +222,18 @@ bool isReserved(const QString& path)
 
 } // namespace
 
-Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool isPrivate)
+Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill, NewFile kind)
 {
     if (isReserved(path))
         return message::reservedName(path);
     const QString unnamed = temporaryNameFor(path);
-    auto made = isPrivate ? createPrivate(unnamed) : Ok{};
+    const auto move = kind == NewFile::Copy ? platform::moveToFreeName : platform::moveFile;
+    auto made = kind == NewFile::Shared ? Ok{} : createPrivate(unnamed);
     if (made)
-        made = makeUnnamed(unnamed, meta, fill, true);
-    if (made)
-        made = moveDurably(unnamed, path);
-    if (made)
-        return made;
-    QFile::remove(unnamed);
-    return message::renamed(made.error(), unnamed, path);
-}
-
-Result<Ok> makeCopy(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
-{
-    if (isReserved(path))
-        return message::reservedName(path);
-    const QString unnamed = temporaryNameFor(path);
-    auto made = createPrivate(unnamed);
-    if (made)
-        made = makeUnnamed(unnamed, meta, fill, false);
+        made = makeUnnamed(unnamed, meta, fill, kind != NewFile::Copy);
     if (made)
         made = syncPath(unnamed);
-    if (made && !platform::moveToFreeName(unnamed.toStdString(), path.toStdString()))
+    if (made && !move(unnamed.toStdString(), path.toStdString()))
         made = message::cannotWrite(path, message::systemReason(errno));
     if (made)
         return syncPath(QFileInfo(path).path());

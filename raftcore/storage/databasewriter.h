@@ -37,8 +37,8 @@ private:
 // Makes a node's file, with tables and identity, at `path`: all of it or nothing, even if power fails meanwhile.
 // `fill` may add to the log before the state is written and changes the state to match.
 using FillDatabase = std::function<Result<Ok>(DatabaseWriter&, schema::State&)>;
-Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill = {}, bool isPrivate = false);
-// The same, but it is private, and fails if `path` exists. SQLite makes no other file beside the copy until a node starts on it.
-Result<Ok> makeCopy(const QString& path, const schema::Meta& meta, const FillDatabase& fill);
+// A copy is private, and fails if `path` exists. SQLite makes no other file beside it until a node starts on it.
+enum class NewFile { Shared, Private, Copy };
+Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill = {}, NewFile kind = NewFile::Shared);
 
 } // namespace raft::storage

@@ -45,7 +45,6 @@ public:
     // before it is done. A disk that cannot be trusted is refused and left as it is.
     virtual Result<Contents> open() = 0;       // waits for the disk
     virtual void openLater(Opened opened) = 0; // does not wait; `opened` is called from the event loop
-    virtual bool isOpen() const = 0;           // opened, and not yet closed, abandoned or failed
 
     virtual void write(Persist persist) = 0;
     // Replaces a text that the node keeps beside Raft's state. It becomes durable in order with the writes, and then

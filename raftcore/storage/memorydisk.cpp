@@ -7,21 +7,16 @@ namespace raft::storage {
 
 MemoryDisk::MemoryDisk(QObject* parent) : Disk(parent)
 {
-    makeEmpty();
+    wipe(false);
 }
 
 void MemoryDisk::wipe(bool hasForgotten)
 {
     abandon();
-    makeEmpty();
-    m_durable.hasForgotten = hasForgotten;
-}
-
-void MemoryDisk::makeEmpty()
-{
     m_diskId = newRandomId().toStdString();
     m_durable = Restored();
     m_durable.incarnation = Incarnation();
+    m_durable.hasForgotten = hasForgotten;
 }
 
 Result<Contents> MemoryDisk::open()

@@ -13,14 +13,12 @@ public:
 
     Result<Contents> open() override;
     void openLater(Opened opened) override;
-    bool isOpen() const override { return m_open; }
     void write(Persist persist) override;
     void close() override { m_open = false; }
     void abandon() override;
     void wipe(bool hasForgotten) override;
 
 private:
-    void makeEmpty();
     void report();
 
     bool m_open = false;

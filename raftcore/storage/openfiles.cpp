@@ -2,6 +2,8 @@
 #include "raftcore/storage/openfiles.h"
 
 #include "raftcore/platform/descriptors.h"
+#include "raftcore/storage/sqliteconnection.h"
+#include "raftcore/storage/statement.h"
 
 #include <QFileInfo>
 #include <QOperatingSystemVersion>
@@ -12,11 +14,17 @@ namespace raft::storage {
 namespace {
 
 // All places and sizes here are a part of SQLite's file formats.
-constexpr qint64 databaseHeaderBytes = 100, logHeaderBytes = 32, frameHeaderBytes = 24, saltInFrame = 8;
+constexpr qint64 logHeaderBytes = 32, frameHeaderBytes = 24, saltInFrame = 8;
 
 QByteArray bytesAt(QFile& file, qint64 place, qint64 count)
 {
     return file.isOpen() && file.seek(place) ? file.read(count) : QByteArray();
+}
+
+std::filesystem::file_time_type modifiedAt(const QFile& file)
+{
+    std::error_code isMissing;
+    return std::filesystem::last_write_time(file.filesystemFileName(), isMissing);
 }
 
 } // namespace
@@ -48,8 +56,12 @@ std::optional<QString> OpenFiles::findUnlinked() const
 
 std::optional<QString> OpenFiles::findOverwritten()
 {
-    if (bytesAt(m_database, 0, databaseHeaderBytes) != m_header)
-        return m_database.fileName();
+    // Another program may touch the database or run a checkpoint, but neither takes a write out of it.
+    if (const Version former = m_version; modifiedAt(m_database) != former.modified) {
+        noteCheckpoint();
+        if (!former.disk.empty() && (m_version.disk != former.disk || m_version.writes < former.writes))
+            return m_database.fileName();
+    }
     const quint32 formerFrames = m_indexHeader.frames;
     if (!readIndex())
         return m_index.fileName();
@@ -79,7 +91,13 @@ bool OpenFiles::readIndex()
 
 void OpenFiles::noteCheckpoint()
 {
-    m_header = bytesAt(m_database, 0, databaseHeaderBytes);
+    m_version = {modifiedAt(m_database), {}, 0};
+    SqliteConnection alone(m_database.fileName());
+    Statement query(alone, "SELECT value, writes FROM meta, state WHERE key = 'disk'");
+    // After a partial checkpoint, the header may count pages that the file lacks. The pragma accepts that.
+    if (alone.open(SqliteConnection::Access::Alone)
+        && alone.execute(QStringLiteral("PRAGMA writable_schema = ON")) && query.next())
+        m_version = {m_version.modified, query.text(0), query.number(1)};
 }
 
 bool OpenFiles::flushLog() const

@@ -4,6 +4,7 @@
 #include <QFile>
 
 #include <array>
+#include <filesystem>
 #include <optional>
 
 namespace raft::storage {
@@ -31,6 +32,11 @@ public:
     bool flushLog() const; // out of a Mac's drive cache, where SQLite leaves a commit; false with errno
 
 private:
+    struct Version { // of the database without its log
+        std::filesystem::file_time_type modified;
+        std::string disk; // empty if it cannot be read
+        std::uint64_t writes = 0;
+    };
     struct IndexHeader { // SQLite's WalIndexHdr, up to its checksum
         quint32 version, unused, commits;
         quint16 flags, pageBytes;
@@ -39,7 +45,7 @@ private:
     };
 
     QFile m_database, m_log, m_index;
-    QByteArray m_header; // of the database; it changes whenever a page is allocated or freed
+    Version m_version;
     IndexHeader m_indexHeader{};
 };
 

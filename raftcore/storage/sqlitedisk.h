@@ -23,7 +23,6 @@ public:
 
     Result<Contents> open() override;
     void openLater(Opened opened) override;
-    bool isOpen() const override { return m_open; }
     void write(Persist persist) override;
     void setNotes(const std::string& notes, const std::function<void()>& stored) override;
     void stage(const SnapshotPtr& snapshot, const std::function<void()>& staged) override;

@@ -156,7 +156,7 @@ Result<Ok> SqliteFile::make(bool rejoining)
     return makeDatabase(m_options.path, schema::Meta{m_options.node.toString(), m_options.clusterId, newRandomId().toStdString(), 0, rejoining},
                         [this](DatabaseWriter& writer, schema::State&) {
                             return m_options.notes.empty() ? Ok{} : writer.setNotes(m_options.notes);
-                        }, m_options.isPrivate);
+                        }, m_options.isPrivate ? NewFile::Private : NewFile::Shared);
 }
 
 Result<Inspected> SqliteFile::inspectReadOnly() const
@@ -261,16 +261,14 @@ Result<Ok> SqliteFile::openForWriting(int format)
         return message::cannotUse(
             m_options.path,
             QCoreApplication::translate("raft::storage", "this file system does not support a write-ahead log"));
-    QStringList statements{
+    const QStringList statements{
         QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA wal_autocheckpoint = 0"),
         // On macOS, this keeps a checkpoint ahead of later writes. Apple's SQLite makes it a mere barrier, so transact()
         // flushes the drive's cache itself.
         QStringLiteral("PRAGMA checkpoint_fullfsync = ON"),
         m_options.overwritesDeleted ? QStringLiteral("PRAGMA secure_delete = ON") : QStringLiteral("PRAGMA secure_delete = FAST"),
         QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
-    if (m_options.maxPages > 0)
-        statements += QStringLiteral("PRAGMA max_page_count = %1").arg(m_options.maxPages);
-    for (const QString& sql : std::as_const(statements)) {
+    for (const QString& sql : statements) {
         if (const auto done = m_connection->execute(sql); !done)
             return done.error();
     }
@@ -338,7 +336,7 @@ Result<Ok> SqliteFile::transact(const std::function<Result<Ok>()>& change)
 
 Result<Ok> SqliteFile::checkPlace()
 {
-    std::optional<QString> displaced = m_witness->isOverwritten() ? m_witness->path() : m_files->findOverwritten();
+    std::optional<QString> displaced = m_files->findOverwritten();
     if (displaced) { // The bytes are another's now, so close() must not write over them.
         sqlite3_db_config(m_connection->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
         m_isMarked = false;

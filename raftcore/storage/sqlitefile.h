@@ -17,7 +17,6 @@ struct SqliteFileOptions {
     QString path; // of the database, "…/S1.db"
     NodeId node;
     std::string clusterId; // must be the file's; empty accepts any
-    int maxPages = 0;      // of 4 KiB; more is "disk full"; 0 = as many as there is room for
     bool rejoining = false; // where the file is missing, the node has lost it: see Restored::hasForgotten
     std::shared_ptr<Opening> opening = {}; // told how far it is
     std::string notes = {};        // of a file that has to be made; see Disk::setNotes()

@@ -92,19 +92,13 @@ void Witness::open(const std::string& diskId)
 
 void Witness::write(std::uint64_t writes)
 {
-    m_written = text(m_diskId, writes);
-    if (!m_file.isOpen() || !m_file.seek(0) || m_file.write(m_written) != m_written.size())
-        m_written.clear();
+    if (m_file.isOpen() && m_file.seek(0))
+        m_file.write(text(m_diskId, writes));
 }
 
 bool Witness::isUnlinked() const
 {
     return m_file.isOpen() && !platform::isAtPath(m_file.handle(), path().toStdString());
-}
-
-bool Witness::isOverwritten()
-{
-    return !m_written.isEmpty() && m_file.seek(0) && m_file.read(m_written.size()) != m_written;
 }
 
 } // namespace raft::storage

@@ -32,8 +32,7 @@ public:
     std::optional<std::uint64_t> writesOf(const std::string& diskId) const; // none unless it is valid, and of that disk
     void open(const std::string& diskId); // from here on it can be written
     void write(std::uint64_t writes); // best effort: a witness that cannot be written says less, never more
-    bool isUnlinked() const; // These two are as in OpenFiles.
-    bool isOverwritten();
+    bool isUnlinked() const; // as in OpenFiles
 
 private:
     static QByteArray text(const std::string& diskId, std::uint64_t writes);
@@ -42,7 +41,6 @@ private:
     QFile m_file;
     std::optional<platform::LockFile> m_lock; // It lasts when a script deletes the database's lock file as stale.
     std::string m_diskId;
-    QByteArray m_written; // empty if that has failed
 };
 
 } // namespace raft::storage

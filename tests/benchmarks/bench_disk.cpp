@@ -66,7 +66,7 @@ void bareSync(const QString& directory)
 class Run {
 public:
     explicit Run(const QString& directory)
-        : m_disk(SqliteFileOptions{directory + QStringLiteral("/S1.db"), NodeId("S1"), "bench", 0})
+        : m_disk(SqliteFileOptions{directory + QStringLiteral("/S1.db"), NodeId("S1"), "bench"})
     {
         m_disk.setHandlers({[this](WriteToken token) {
                                 m_finished = token;

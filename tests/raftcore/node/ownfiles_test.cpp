@@ -2,6 +2,7 @@
 // What scripts and names can do to a node's real files, and what those files and its backups hold.
 #include "tests/raftcore/node/members.h"
 
+#include "raftcore/storage/sqliteconnection.h"
 #include "tests/support/testclass.h"
 
 #include <QProcess>
@@ -116,6 +117,41 @@ private Q_SLOTS:
         QVERIFY(!errorOf(m_options).empty());
     }
 
+    // SQLite's header is the same in both.
+    void anOlderDatabaseOfTheSameSizeIsNoticed()
+    {
+        IS(codeOf(started(m_options).send(Append{{"a"}}).get()), "ok");
+        IS(codeOf(started(m_options).send(Append{{"b"}}).get()), "ok");
+        QVERIFY(shell("cp data/S1.db old"));
+        IS(codeOf(started(m_options).send(Append{{"c"}}).get()), "ok");
+        Texts node = started(m_options);
+        IS(codeOf(node.send(Append{{"d"}}).get()), "ok");
+        QVERIFY(shell("cp -p old data/S1.db"));
+        QVERIFY(mentions(codeOf(node.send(Append{{"e"}}).get()), "node-"));
+    }
+
+    // A reader that stays makes the checkpoints partial.
+    void theCheckpointsOfAnotherProgramDoNoHarm()
+    {
+        using storage::SqliteConnection;
+        Texts node = started(m_options);
+        SqliteConnection reader(m_options.file), other(m_options.file);
+        QVERIFY(reader.open(SqliteConnection::Access::ReadOnly)
+                && other.open(SqliteConnection::Access::ReadWrite));
+        for (int round = 0; round < 60; ++round) {
+            IS(codeOf(node.send(Append{{std::string(50'000, 'x')}}).get()), "ok");
+            const bool isPartial = round % 20 >= 10;
+            if (round % 20 == 10)
+                QVERIFY(reader.execute("BEGIN") && reader.value("SELECT count(*) FROM log"));
+            IS(codeOf(node.send(Append{{"small"}}).get()), "ok");
+            QVERIFY(other.value(isPartial || round % 2 == 0 ? "PRAGMA wal_checkpoint(PASSIVE)"
+                                                            : "PRAGMA wal_checkpoint(TRUNCATE)"));
+            if (round % 20 == 19)
+                QVERIFY(reader.execute("COMMIT"));
+        }
+        IS(codeOf(node.send(Append{{"last"}}).get()), "ok");
+    }
+
     void anIdleNodeNoticesItTooAndLeavesTheNewFilesAlone()
     {
         IS(codeOf(started(m_options).send(Append{{"a"}}).get()), "ok");
@@ -166,6 +202,8 @@ private Q_SLOTS:
         Texts node = started(m_options);
         QVERIFY(shell("rm data/*.lock"));
         QVERIFY(mentions(errorOf(m_options), "already open"));
+        const auto restored = RaftNode::restore(m_options.file, on("new.db"));
+        QVERIFY(!restored && mentions(restored.error().message, "running node"));
         IS(codeOf(node.send(Append{{"a"}}).get()), "ok");
     }
 

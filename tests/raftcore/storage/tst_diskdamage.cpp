@@ -104,7 +104,7 @@ private:
     }
     Result<Contents> open(const char* node = "S1", const char* cluster = "c-1") const
     {
-        SqliteFile disk(SqliteFileOptions{file("S1.db"), NodeId(node), cluster, 0});
+        SqliteFile disk(SqliteFileOptions{file("S1.db"), NodeId(node), cluster});
         return disk.open();
     }
     void expectRefusal(const Result<Contents>& result, const char* words) const
@@ -127,7 +127,7 @@ void TestDiskDamage::initTestCase()
     init();
     m_history.insert(digest(m_model.state));
     for (int half = 0; half < 2; ++half) {
-        SqliteFile disk(SqliteFileOptions{file("S1.db"), NodeId("S1"), "c-1", 0});
+        SqliteFile disk(SqliteFileOptions{file("S1.db"), NodeId("S1"), "c-1"});
         QVERIFY(disk.open());
         for (int i = 0; i < 40; ++i) {
             const std::optional<Index> keep =
@@ -369,7 +369,7 @@ void TestDiskDamage::aFullFileSystemIsNamed()
     Restored durable;
     QString message;
     {
-        SqliteFile disk(SqliteFileOptions{mount + QStringLiteral("/S1.db"), NodeId("S1"), "c-1", 0});
+        SqliteFile disk(SqliteFileOptions{mount + QStringLiteral("/S1.db"), NodeId("S1"), "c-1"});
         bool opened = static_cast<bool>(disk.open());
         while (opened && message.isEmpty()) {
             const Persist persist[] = {model.write(Term(1), {std::string(5000, 'x')})};
@@ -383,7 +383,7 @@ void TestDiskDamage::aFullFileSystemIsNamed()
     }
     Result<Contents> contents = Error{};
     {
-        SqliteFile disk(SqliteFileOptions{mount + QStringLiteral("/S1.db"), NodeId("S1"), "c-1", 0});
+        SqliteFile disk(SqliteFileOptions{mount + QStringLiteral("/S1.db"), NodeId("S1"), "c-1"});
         contents = disk.open();
     }
     QCOMPARE(QProcess::execute(QStringLiteral("umount"), {mount}), 0);

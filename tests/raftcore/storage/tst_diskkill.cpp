@@ -33,7 +33,7 @@ void say(char kind, std::uint64_t token, std::uint64_t sum)
 class Child {
 public:
     Child(const QString& path, quint32 seed)
-        : m_disk(SqliteFileOptions{path, NodeId("S1"), "c-1", 0})
+        : m_disk(SqliteFileOptions{path, NodeId("S1"), "c-1"})
         , m_random(seed)
     {
         m_disk.setHandlers({[this](WriteToken token) {
@@ -131,7 +131,7 @@ void TestDiskKill::aKilledProcessKeepsWhatItAcknowledged()
         QVERIFY(durable > 0 && durable < states.size());
         acknowledged += durable;
 
-        SqliteFile disk(SqliteFileOptions{path, NodeId("S1"), "c-1", 0});
+        SqliteFile disk(SqliteFileOptions{path, NodeId("S1"), "c-1"});
         const auto contents = disk.open();
         QVERIFY2(contents, contents ? "" : contents.error().message.c_str());
         QVERIFY(contents->remarks.empty());

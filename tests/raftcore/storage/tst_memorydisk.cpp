@@ -76,7 +76,6 @@ void TestMemoryDisk::wipingDrawsAnotherId()
     QVERIFY(first);
     rig.disk.write(rig.model.write(Term(1), {"a"}));
     rig.disk.wipe(false);
-    QVERIFY(!rig.disk.isOpen());
     const auto second = rig.disk.open();
     QVERIFY(second && second->isNew);
     QVERIFY(second->diskId != first->diskId);
@@ -96,7 +95,6 @@ void TestMemoryDisk::openLaterAnswersFromTheEventLoop()
     QTRY_COMPARE(answers, 1);
     QCoreApplication::sendPostedEvents();
     QCOMPARE(answers, 1);
-    QVERIFY(rig.disk.isOpen());
 }
 
 RAFTARIUM_TEST(TestMemoryDisk, QCoreApplication)

@@ -57,13 +57,13 @@ private Q_SLOTS:
             const QRegularExpression expected(words);
             const QTemporaryDir folder;
             test::Model model;
-            SqliteFile used({folder.filePath("S1.db"), NodeId("S1"), "c-1", 0});
+            SqliteFile used({folder.filePath("S1.db"), NodeId("S1"), "c-1"});
             QVERIFY(used.open());
             const auto failing = failWrites(error);
             const std::array writes{model.write(Term(1), {"a"})};
             const QString ofWrite = problemOf(used.write(writes));
             QVERIFY2(ofWrite.contains(expected), qPrintable(ofWrite));
-            SqliteFile fresh({folder.filePath("S2.db"), NodeId("S2"), "c-1", 0});
+            SqliteFile fresh({folder.filePath("S2.db"), NodeId("S2"), "c-1"});
             const QString ofCreation = problemOf(fresh.open());
             QVERIFY2(ofCreation.contains(expected), qPrintable(ofCreation));
         }

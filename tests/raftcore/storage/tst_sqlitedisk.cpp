@@ -25,10 +25,10 @@ using raft::storage::test::same;
 
 namespace {
 
-std::atomic<bool> isStalled, hasBegun;
+std::atomic<bool> isStalled, hasBegun, isSmall;
 
-// Each commit waits inside SQLite for as long as `isStalled` is set.
-int addStall(sqlite3* connection, char**, const sqlite3_api_routines*)
+// Each commit waits inside SQLite for as long as `isStalled` is set. With `isSmall`, a database ends after 12 pages.
+int addFaults(sqlite3* connection, char**, const sqlite3_api_routines*)
 {
     const auto stall = [](void*) {
         hasBegun = isStalled.load();
@@ -38,13 +38,15 @@ int addStall(sqlite3* connection, char**, const sqlite3_api_routines*)
         return 0;
     };
     sqlite3_commit_hook(connection, stall, nullptr);
+    if (isSmall)
+        sqlite3_exec(connection, "PRAGMA max_page_count = 12", nullptr, nullptr, nullptr);
     return SQLITE_OK;
 }
 
 // A disk with what it reported.
 struct Rig {
-    explicit Rig(const QString& path, int maxPages = 0)
-        : disk(std::make_unique<SqliteDisk>(SqliteFileOptions{path, NodeId("S1"), "cluster-1", maxPages}))
+    explicit Rig(const QString& path)
+        : disk(std::make_unique<SqliteDisk>(SqliteFileOptions{path, NodeId("S1"), "cluster-1"}))
     {
         disk->setHandlers(
             {[this](WriteToken token) { finished.push_back(token); },
@@ -70,7 +72,7 @@ class TestSqliteDisk : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { sqlite3_auto_extension(reinterpret_cast<void (*)()>(addStall)); }
+    void initTestCase() { sqlite3_auto_extension(reinterpret_cast<void (*)()>(addFaults)); }
     void cleanupTestCase() { sqlite3_reset_auto_extension(); }
     void init() { m_directory = std::make_unique<QTemporaryDir>(); }
 
@@ -239,7 +241,6 @@ void TestSqliteDisk::abandonedWritesAreDroppedButOneInFlightIsReported()
     QTRY_VERIFY(hasBegun); // the thread has taken it
     rig.disk->write(model.write(Term(1), {"dropped"}));
     rig.disk->abandon();
-    QVERIFY(!rig.disk->isOpen());
     isStalled = false;
     QTRY_COMPARE(rig.lastFinished(), WriteToken(2));
     const auto contents = rig.disk->open();
@@ -307,8 +308,7 @@ void TestSqliteDisk::destructionFinishesOnlyTheWriteInFlight()
     const auto contents = next.disk->open();
     QVERIFY(contents);
     QCOMPARE(contents->restored.log.lastIndex(), Index(1)); // what had begun was carried out
-    const SqliteDisk neverOpened(SqliteFileOptions{path(), NodeId("S1"), {}, 0});
-    QVERIFY(!neverOpened.isOpen());
+    const SqliteDisk neverOpened(SqliteFileOptions{path(), NodeId("S1"), {}});
 }
 
 void TestSqliteDisk::aHandlerMayDeleteTheDisk()
@@ -337,9 +337,7 @@ void TestSqliteDisk::openLaterDoesNotBlockAndCanBeAbandoned()
     };
     rig.disk->openLater(take);
     QVERIFY(opened.empty());
-    QVERIFY(!rig.disk->isOpen());
     QTRY_COMPARE(opened.size(), std::size_t{1});
-    QVERIFY(rig.disk->isOpen());
     QCOMPARE(opened.front(), Incarnation(1));
     rig.disk->abandon();
     rig.disk->openLater(take);
@@ -352,8 +350,12 @@ void TestSqliteDisk::openLaterDoesNotBlockAndCanBeAbandoned()
 void TestSqliteDisk::aFullDiskFailsOnceAndTakesNothingMore()
 {
     Model model;
-    Rig rig(path(), 12);
+    Rig rig(path());
     QVERIFY(rig.disk->open());
+    isSmall = true;
+    const bool isOpen = static_cast<bool>(rig.disk->open());
+    isSmall = false;
+    QVERIFY(isOpen);
     rig.disk->write(model.write(Term(1), {"fits"}));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(1));
     const Restored expected = model.state;
@@ -363,7 +365,6 @@ void TestSqliteDisk::aFullDiskFailsOnceAndTakesNothingMore()
     QVERIFY2(QString::fromStdString(rig.failed[0].second).contains(QStringLiteral("no room")),
              rig.failed[0].second.c_str());
     QVERIFY(QString::fromStdString(rig.failed[0].second).contains(QStringLiteral("S1.db")));
-    QVERIFY(!rig.disk->isOpen());
     rig.disk->write(model.write(Term(1), {"refused"}));
     rig.disk->close();
     rig.disk.reset();
