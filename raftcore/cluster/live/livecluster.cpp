@@ -40,7 +40,7 @@ Result<Ok> check(const LiveOptions& options)
 Result<Ok> makeRoomFor(std::size_t nodes)
 {
     // A node has its sockets, its database files, their OpenFiles and its disk's thread. The window and the switch need the rest.
-    constexpr std::size_t filesPerNode = 10, otherFiles = 48;
+    constexpr std::size_t filesPerNode = 12, otherFiles = 48;
     const std::size_t needed = nodes * filesPerNode + otherFiles, limit = platform::allowMoreOpenFiles();
     if (needed > limit)
         return text::tooFewFiles(needed, limit);

@@ -66,13 +66,13 @@ class LikeAMac(unittest.TestCase):
     def test_a_limit_that_cannot_be_raised_is_named(self):
         done = self.finish(programs / "raftarium-cli", *FIFTY_NODES, preexec_fn=limit_files(is_hard=True))
         self.assertGreater(done.returncode, 0)
-        self.assertIn("needs 498 open files, but the limit is 256", done.stderr)
+        self.assertIn("needs 648 open files, but the limit is 256", done.stderr)
         done = self.finish(programs / "raftarium-cli", "exec", *FIFTY_NODES[1:], "--", "cat",
                            preexec_fn=limit_files(is_hard=True))
         self.assertIn("could not start: Too many open files", done.stderr)
 
     def test_the_largest_cluster_that_is_not_refused_runs(self):
-        done = self.finish(programs / "raftarium-cli", "live", "--nodes", "23", "--for", "500ms", "--quiet",
+        done = self.finish(programs / "raftarium-cli", "live", "--nodes", "17", "--for", "500ms", "--quiet",
                            preexec_fn=limit_files(is_hard=True))
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
