@@ -208,6 +208,7 @@ private Q_SLOTS:
         const std::string text = function.toStdString();
         const bool isRead = function == "isQuestion" || function == "query";
         std::vector<std::future<Reply>> replies;
+        replies.reserve(100);
         for (int k = 0; k < 100; ++k)
             replies.push_back(isRead ? node.send(client::Read{text}) : node.send(Append{{text}}));
         for (std::future<Reply>& reply : replies) {
