@@ -45,7 +45,7 @@ void EmbeddedNode::prepareShutDown(std::function<void()> ready)
     constexpr int megabytesPerSecond = 10; // which any working disk manages
     const Duration patience = m_options.requestTimeout + pauseBeforeErasure(*m_replica) / megabytesPerSecond;
     m_shutDown = {m_replica->committed().appliedTrim(), readClock() + patience, std::move(ready)};
-    handle([] { });
+    wake();
 }
 
 void EmbeddedNode::reviewShutDown()
