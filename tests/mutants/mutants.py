@@ -9,6 +9,7 @@
 A mutant that no judge notices survives, and the exit code is 1.
 """
 import functools
+import glob
 import json
 import os
 import queue
@@ -345,8 +346,8 @@ def judges(path):
 class Workshop:
     """Compiles only the changed file, and links it with everything else that the build has made already."""
 
-    def __init__(self, source, build, work):
-        self.source, self.build, self.work = source, build, work
+    def __init__(self, source, build, work, mutable):
+        self.source, self.build, self.work, self.mutable = source, build, work, mutable
 
     @functools.cache
     def link_command(self, target):
@@ -378,10 +379,9 @@ class Workshop:
 
     def library(self, folder, changed):
         """The objects of the library in `folder`, with those in `changed` for their files. Files without mutants are compiled as one."""
-        files = sorted(f"{folder}/{name}" for name in os.listdir(os.path.join(self.source, folder)) if name.endswith(".cpp"))
-        mutable = {each for _, each, *_ in MUTANTS}
-        objects = [self.unchanged(folder, *(each for each in files if each not in mutable))]
-        return objects + [changed.get(each) or self.unchanged(folder, each) for each in files if each in mutable]
+        files = sorted(glob.glob(f"{folder}/**/*.cpp", root_dir=self.source, recursive=True))
+        objects = [self.unchanged(folder, *(each for each in files if each not in self.mutable))]
+        return objects + [changed.get(each) or self.unchanged(folder, each) for each in files if each in self.mutable]
 
     def passes(self, folder, changed, target, arguments, seconds):
         program = os.path.join(self.work, target)
@@ -402,7 +402,7 @@ class Workshop:
 
     def judge(self, path, text, replacement):
         """The first judge that fails with the change and passes without it."""
-        folder = os.path.dirname(path)
+        folder = "/".join(path.split("/")[:2])  # A library includes its subfolders.
         with open(os.path.join(self.source, path), encoding="utf-8") as file:
             mutant = self.compile(folder, "mutant", file.read().replace(text, replacement))
         for name, target, arguments, seconds in judges(path):
@@ -416,9 +416,11 @@ class Workshop:
 
 def run(source, build, scratch, chosen):
     """Each core judges one mutant at a time, in a workshop of its own."""
+    numbers = sorted(chosen) or range(1, len(MUTANTS) + 1)
+    mutable = {MUTANTS[number - 1][1] for number in numbers}
     workshops = queue.LifoQueue()
     for _ in range(os.cpu_count()):
-        workshops.put(Workshop(source, build, tempfile.mkdtemp(dir=scratch)))
+        workshops.put(Workshop(source, build, tempfile.mkdtemp(dir=scratch), mutable))
 
     def judge(number):
         workshop, began = workshops.get(), time.monotonic()
@@ -429,7 +431,6 @@ def run(source, build, scratch, chosen):
 
     print("| # | what is wrong | file | noticed by |\n|--:|---|---|---|", flush=True)
     survivors = 0
-    numbers = sorted(chosen) or range(1, len(MUTANTS) + 1)
     with ThreadPoolExecutor(workshops.qsize()) as pool:
         for number, (by, seconds) in zip(numbers, pool.map(judge, numbers)):
             name, path, *_ = MUTANTS[number - 1]
