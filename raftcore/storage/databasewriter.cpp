@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/databasewriter.h"
 
-#include "raftcore/platform/paths.h"
 #include "raftcore/storage/checksum.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/messages.h"
@@ -9,8 +8,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-
-#include <cerrno>
 
 namespace raft::storage {
 
@@ -227,16 +224,13 @@ Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const Fil
     if (isReserved(path))
         return message::reservedName(path);
     const QString unnamed = temporaryNameFor(path);
-    const auto move = kind == NewFile::Copy ? platform::moveToFreeName : platform::moveFile;
     auto made = kind == NewFile::Shared ? Ok{} : createPrivate(unnamed);
     if (made)
         made = makeUnnamed(unnamed, meta, fill, kind != NewFile::Copy);
     if (made)
-        made = syncPath(unnamed);
-    if (made && !move(unnamed.toStdString(), path.toStdString()))
-        made = message::cannotWrite(path, message::systemReason(errno));
+        made = moveDurably(unnamed, path, kind != NewFile::Copy);
     if (made)
-        return syncPath(QFileInfo(path).path());
+        return made;
     QFile::remove(unnamed);
     return message::renamed(made.error(), unnamed, path);
 }

@@ -20,11 +20,12 @@ Result<Ok> syncPath(const QString& path)
     return Ok{};
 }
 
-Result<Ok> moveDurably(const QString& from, const QString& to)
+Result<Ok> moveDurably(const QString& from, const QString& to, bool replaces)
 {
     if (const auto synced = syncPath(from); !synced)
         return synced.error();
-    if (!platform::moveFile(from.toStdString(), to.toStdString()))
+    const auto move = replaces ? platform::moveFile : platform::moveToFreeName;
+    if (!move(from.toStdString(), to.toStdString()))
         return message::cannotWrite(to, message::systemReason(errno));
     return syncPath(QFileInfo(to).path());
 }

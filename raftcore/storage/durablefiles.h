@@ -11,8 +11,8 @@ namespace raft::storage {
 
 // A new or renamed file survives a power cut only when its contents and the directory that names it are synced.
 Result<Ok> syncPath(const QString& path); // a file or a directory
-Result<Ok> moveDurably(const QString& from,
-                       const QString& to); // replaces `to`; syncs both file and directory
+// Syncs both file and directory. Unless it `replaces`, it fails if `to` exists.
+Result<Ok> moveDurably(const QString& from, const QString& to, bool replaces = true);
 QString newRandomId();                     // 16 hex digits from the system's generator
 QString temporaryNameFor(const QString& path); // in the same directory; it is random, so it is nobody else's
 
