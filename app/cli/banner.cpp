@@ -30,7 +30,7 @@ QStringList bannerOf(const QString& warning, const std::vector<std::string>& rul
     QStringList lines;
     if (rulesOff.empty())
         return lines;
-    const auto isOff = [&rulesOff](raft::Rule rule) { return std::find(rulesOff.begin(), rulesOff.end(), toString(rule)) != rulesOff.end(); };
+    const auto isOff = [&rulesOff](raft::Rule rule) { return std::ranges::contains(rulesOff, toString(rule)); };
     const auto isSet = [&](raft::RuleSet set) {
         const std::vector<raft::Rule> off = raft::rulesOf(set).off();
         return rulesOff.size() == off.size() && std::all_of(off.begin(), off.end(), isOff);

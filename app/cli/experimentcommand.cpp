@@ -79,7 +79,7 @@ Result<ExperimentArguments> parseExperiment(app::CommandLine& parser, const QStr
     const std::vector<std::string> known = result.experiment->groups();
     reader.read(QStringLiteral("only"), result.groups, [&](const QString& text) -> Result<std::vector<std::string>> {
         std::vector<std::string> groups = result.groups;
-        if (std::find(known.begin(), known.end(), text.toStdString()) == known.end())
+        if (!std::ranges::contains(known, text.toStdString()))
             return raft::Error{raft::withSuggestion(ExperimentTr::tr("“%1” is not a group of this experiment").arg(text).toStdString(), text.toStdString(), known)};
         groups.push_back(text.toStdString());
         return groups;

@@ -65,7 +65,7 @@ void addChaos(LabArguments& arguments, bool beyondModel)
     options.length = arguments.runFor;
     options.beyondModel = beyondModel;
     const auto planned = raft::soak::scheduleOf(raft::soak::planChaos(options));
-    arguments.lab.schedule.insert(arguments.lab.schedule.end(), planned.begin(), planned.end());
+    arguments.lab.schedule.append_range(planned);
 }
 
 Result<LabArguments> parseLab(const QStringList& arguments)

@@ -180,7 +180,7 @@ raft::Result<odds::SweepSetup> setupToSweep(raft::trace::History& history, const
     if (found == setups->end()) {
         raft::TextList names;
         for (const odds::StrengthInfo& info : odds::allStrengths()) {
-            if (std::ranges::count(*setups, info.strength, &odds::SweepSetup::strength) > 0)
+            if (std::ranges::contains(*setups, info.strength, &odds::SweepSetup::strength))
                 names.emplace_back(info.name);
         }
         const QString problem = asked.strength

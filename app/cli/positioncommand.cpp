@@ -123,7 +123,7 @@ QString gridOf(const position::Report& report)
     for (std::size_t i = 0; i < report.position.size(); ++i) {
         const position::Node& node = report.position[i];
         const auto isMarked = [&](std::size_t index) {
-            return std::ranges::count(report.occurrence.cells, position::Cell{i, index}) > 0;
+            return std::ranges::contains(report.occurrence.cells, position::Cell{i, index});
         };
         QString line = QString(position::nameOf(i)).leftJustified(Tr::tr("index").size());
         if (!node.log || node.log->empty())

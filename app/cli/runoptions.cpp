@@ -33,7 +33,7 @@ void OptionReader::read(std::vector<Timed>& schedule)
             if (!result)
                 m_error = error(QStringLiteral("--%1: %2").arg(name, QString::fromStdString(result.error().message)));
             else
-                schedule.insert(schedule.end(), result->begin(), result->end());
+                schedule.append_range(*result);
         }
     }
     std::stable_sort(schedule.begin(), schedule.end(), [](const Timed& a, const Timed& b) { return a.at < b.at; });

@@ -55,7 +55,7 @@ raft::trace::Fault withoutSelectors(raft::trace::Fault fault, const std::set<Nod
 
 Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& known, const std::set<NodeId>& dataCenters)
 {
-    if (std::find(known.begin(), known.end(), id) != known.end())
+    if (std::ranges::contains(known, id))
         return raft::Ok{};
     std::vector<std::string> names{"leader", "candidate", "follower-1", "followers", "minority", "majority", "random-1", "others"};
     std::ranges::transform(dataCenters, std::back_inserter(names), &NodeId::toString);
@@ -89,7 +89,7 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
                              .arg(nodes.size() + 1));
     }
     std::vector<Command> all = commands;
-    all.insert(all.end(), plannedCommands.begin(), plannedCommands.end());
+    all.append_range(plannedCommands);
     std::vector<NodeId> known = withAdded(nodes, all);
     all.emplace_back(raft::cluster::command::SetDataCenters{centers});
     std::set<NodeId> centerNames;
@@ -97,7 +97,7 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
         if (const auto* set = std::get_if<raft::cluster::command::SetDataCenters>(&command))
             std::ranges::copy(set->centers.names(), std::inserter(centerNames, centerNames.end()));
     }
-    known.insert(known.end(), centerNames.begin(), centerNames.end());
+    known.append_range(centerNames);
     for (std::size_t k = 0; k < commands.size(); ++k) {
         commands[k] = raft::cluster::withExactNames(commands[k], known);
         const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&commands[k]);

@@ -49,7 +49,7 @@ constexpr Subcommand ownCommands[] = {
 std::vector<Subcommand> subcommands()
 {
     std::vector<Subcommand> all(std::begin(ownCommands), std::end(ownCommands));
-    all.insert(all.end(), extensions().commands.begin(), extensions().commands.end());
+    all.append_range(extensions().commands);
     all.push_back({u"help", helpUsage, runHelp});
     return all;
 }

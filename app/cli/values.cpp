@@ -55,7 +55,7 @@ Result<std::vector<NodeId>> parseNodes(const QString& text)
         const auto node = parseNode(name);
         if (!node)
             return node.error();
-        if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end())
+        if (std::ranges::contains(nodes, *node))
             return error(ValueTr::tr("%1 is named twice").arg(name.trimmed()));
         nodes.push_back(*node);
     }

@@ -48,7 +48,7 @@ void put(std::string_view bytes)
     if (showsStatus && isTerminal())
         eraseStatus();
     noteError(platform::printTo(destination, bytes));
-    if (flushesLines && bytes.find('\n') != std::string_view::npos)
+    if (flushesLines && bytes.contains('\n'))
         noteError(platform::flushPrinted(destination));
 }
 

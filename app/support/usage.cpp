@@ -73,8 +73,8 @@ std::vector<Option> optionsOf(const Usage& usage)
 {
     std::vector<Option> options;
     for (const OptionGroup& group : usage.groups) {
-        options.insert(options.end(), group.common.begin(), group.common.end());
-        options.insert(options.end(), group.more.begin(), group.more.end());
+        options.append_range(group.common);
+        options.append_range(group.more);
     }
     return options;
 }

@@ -50,7 +50,7 @@ bool isFulfilledBy(const Breakpoint& breakpoint, const trace::Event& event)
     case When::Violation:
         if (const auto* violated = std::get_if<trace::Violated>(&event.body)) {
             const bool concerns = breakpoint.node.isEmpty()
-                || std::find(violated->nodes.begin(), violated->nodes.end(), breakpoint.node) != violated->nodes.end();
+                || std::ranges::contains(violated->nodes, breakpoint.node);
             return concerns && (!breakpoint.property || *breakpoint.property == violated->property);
         }
         return false;

@@ -207,7 +207,7 @@ void ClusterCore::packetSent(ServerNode& node, const NodeId& to, Message message
 
 bool ClusterCore::handle(const item::PacketAtNetwork& packet)
 {
-    if (!m_moveReaches.empty() && std::ranges::count(m_moveReaches, packet.to) == 0) {
+    if (!m_moveReaches.empty() && !std::ranges::contains(m_moveReaches, packet.to)) {
         loseUnsent(packet.id, packet.from, packet.to, LossCause::ByHand);
         return false;
     }
@@ -418,7 +418,7 @@ void ClusterCore::bringUp(const NodeId& id, DiskContents contents)
         contents.restored.votedFor.reset();
     const Restored& restored = contents.restored;
     record(id, startedEvent(restored, contents.diskId));
-    if (std::find(m_seen.begin(), m_seen.end(), id) == m_seen.end()) {
+    if (!std::ranges::contains(m_seen, id)) {
         m_seen.push_back(id);
         if (restored.snapshot)
             node.stateToLoad = loadedState(*restored.snapshot, restored.log);

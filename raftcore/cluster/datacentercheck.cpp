@@ -48,7 +48,7 @@ bool isDataCenterName(std::string_view name, const std::vector<NodeId>& nodes)
     const bool isNumberedNode = lower.size() > 1 && lower.front() == 's'
         && lower.find_first_not_of("0123456789", 1) == std::string::npos;
     return !isNumberedNode && !isSelector(NodeId(lower))
-        && std::ranges::count(nodes, exactName(NodeId(lower), nodes)) == 0;
+        && !std::ranges::contains(nodes, exactName(NodeId(lower), nodes));
 }
 
 Error badDataCenterName(std::string_view name)
@@ -77,7 +77,7 @@ Result<trace::DataCenters> checkDataCenters(trace::DataCenters centers, const st
             return refusalOf(translate("Cluster", "The data center %1 has no node.").arg(center.name.view()));
         for (NodeId& node : center.nodes) {
             node = exactName(node, nodes);
-            if (std::ranges::count(nodes, node) == 0)
+            if (!std::ranges::contains(nodes, node))
                 return text::unknownNode(node);
             if (!placed.insert(node).second)
                 return refusalOf(

@@ -12,7 +12,7 @@ namespace {
 
 bool holdsNode(const std::vector<NodeId>& nodes, const NodeId& node)
 {
-    return nodes.empty() || std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return nodes.empty() || std::ranges::contains(nodes, node);
 }
 
 } // namespace

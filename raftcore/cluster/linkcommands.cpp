@@ -16,7 +16,7 @@ trace::Fault withEverybody(trace::Fault fault, const std::vector<NodeId>& nodes)
 {
     auto* partition = std::get_if<trace::fault::Partition>(&fault);
     for (const NodeId& node : partition != nullptr ? nodes : std::vector<NodeId>()) {
-        const auto holds = [&node](const std::vector<NodeId>& group) { return std::find(group.begin(), group.end(), node) != group.end(); };
+        const auto holds = [&node](const std::vector<NodeId>& group) { return std::ranges::contains(group, node); };
         if (std::none_of(partition->groups.begin(), partition->groups.end(), holds))
             partition->groups.push_back({node});
     }

@@ -20,7 +20,7 @@ std::optional<trace::Fault> partitionAround(const std::vector<NodeId>& side, con
     std::vector<NodeId> inside;
     std::vector<NodeId> outside;
     for (const NodeId& id : nodes)
-        (std::ranges::count(side, id) > 0 ? inside : outside).push_back(id);
+        (std::ranges::contains(side, id) ? inside : outside).push_back(id);
     if (outside.empty())
         return std::nullopt;
     return trace::fault::Partition{"free", {inside, outside}};

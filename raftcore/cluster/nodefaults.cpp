@@ -213,7 +213,7 @@ void ClusterCore::getInLine(ServerNode& node, std::vector<Item> backlog)
         return !std::holds_alternative<item::DiskDone>(item);
     });
     node.line.insert(node.line.end(), backlog.begin(), firstTimer);
-    node.line.insert(node.line.end(), packets.begin(), packets.end());
+    node.line.append_range(packets);
     node.line.insert(node.line.end(), firstTimer, backlog.end());
     if (!node.requests.empty() && !std::exchange(node.requestsQueued, true))
         m_queue.add(now(), item::RequestsWait{node.id()});

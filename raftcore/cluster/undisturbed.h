@@ -14,7 +14,7 @@ namespace raft::cluster {
 inline bool areUndisturbed(const trace::ClusterState& state, const trace::NodeState& one,
                            const trace::NodeState& other, bool needVotes)
 {
-    const auto isOfVotes = [](const std::string& type) { return type.find("vote") != std::string::npos; };
+    const auto isOfVotes = [](const std::string& type) { return type.contains("vote"); };
     const auto disturbs = [&](const trace::ActiveFault& active) {
         const auto* rule = std::get_if<trace::fault::PacketRule>(&active.fault);
         if (!needVotes && rule != nullptr && !rule->types.empty()
@@ -53,7 +53,7 @@ inline std::vector<NodeId> electingMajority(const trace::ClusterState& state)
             const trace::NodeState& member = *state.node(id);
             return member.role != Role::Leader
                 && std::ranges::all_of(state.nodes, [&](const trace::NodeState& other) {
-                       if (std::ranges::count(group, other.id) > 0)
+                       if (std::ranges::contains(group, other.id))
                            return areUndisturbed(state, member, other, true);
                        return !other.up || other.paused
                            || std::ranges::any_of(state.faults, [&](const trace::ActiveFault& active) {

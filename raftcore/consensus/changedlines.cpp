@@ -71,7 +71,7 @@ const std::vector<RuleInfo>& allRulesAndChanges()
 {
     static const std::vector<RuleInfo> both = [] {
         std::vector<RuleInfo> all = allRules();
-        all.insert(all.end(), allChanges().begin(), allChanges().end());
+        all.append_range(allChanges());
         return all;
     }();
     return both;

@@ -73,7 +73,7 @@ std::vector<NodeId> Configuration::members() const
     std::vector<NodeId> all;
     all.reserve(voters.size() + outgoing.size() + learners.size());
     for (const auto* part : {&voters, &outgoing, &learners})
-        all.insert(all.end(), part->begin(), part->end());
+        all.append_range(*part);
     std::sort(all.begin(), all.end());
     all.erase(std::unique(all.begin(), all.end()), all.end());
     return all;

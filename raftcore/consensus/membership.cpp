@@ -128,7 +128,7 @@ std::size_t Raft::largestEntryOf(const ChangeMembers& input) const
     };
     Configuration learning = configuration();
     const std::vector<NodeId> newcomers = without(input.target.voters, learning.voters);
-    learning.learners.insert(learning.learners.end(), newcomers.begin(), newcomers.end());
+    learning.learners.append_range(newcomers);
     normalize(learning.learners);
     Configuration joint = input.target;
     joint.outgoing = configuration().voters;

@@ -78,7 +78,7 @@ QuorumState Raft::stateOf(const Ballot& ballot) const
     if (state == QuorumState::Won || ballot.abstentions.empty())
         return state;
     const QuorumState withAbstentions = recoveryQuorum(answerOf, [&](const NodeId& voter) {
-        return std::count(ballot.abstentions.begin(), ballot.abstentions.end(), voter) > 0;
+        return std::ranges::contains(ballot.abstentions, voter);
     });
     return withAbstentions == QuorumState::Lost ? state : withAbstentions;
 }

@@ -17,7 +17,7 @@ std::string foldedName(std::string_view name)
 {
     std::string folded;
     for (const char c : name) {
-        const bool joinsWords = (c == '-' || c == '_') && folded.find('=') == std::string::npos;
+        const bool joinsWords = (c == '-' || c == '_') && !folded.contains('=');
         if (!joinsWords && c != ' ')
             folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     }

@@ -91,7 +91,7 @@ void LineReader::fill()
         m_block.pop_back();
     unifyLineBreaks(m_block);
     m_unread = m_block;
-    m_hasEscapes = m_unread.find('\x1b') != std::string_view::npos;
+    m_hasEscapes = m_unread.contains('\x1b');
     m_decodedBytes += m_block.size();
 }
 

@@ -103,7 +103,7 @@ void Network::send(Time now, PacketId id, const NodeId& from, const NodeId& to, 
         }
         for (std::uint64_t k = 1; k <= journey.copies; ++k) // by the rule; their coins lie beyond
             copy(now, id, newest, onLink, journey, (n << 3) + k + (std::uint64_t{1} << 61), out, late);
-        out.insert(out.end(), late.begin(), late.end());
+        out.append_range(late);
     }
     // A rule that holds packets is spent when the last of them is let go.
     if (spent != 0 && (journey.rule == 0 || acting->held == 0))
@@ -377,7 +377,7 @@ void Network::finish(std::map<PacketId, Flight>::iterator it, std::optional<Loss
         ++m_totals.delivered;
         out.push_back(fate::Delivered{id, flight.from, flight.to});
     }
-    out.insert(out.end(), after.begin(), after.end());
+    out.append_range(after);
 }
 
 void Network::lose(PacketId id, LossCause cause, Fates& out)

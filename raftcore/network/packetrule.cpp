@@ -9,7 +9,7 @@ namespace {
 
 bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
 {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 bool belongs(const NodeId& node, PacketRule::Party party, const std::vector<NodeId>& listed, const Parties& parties)

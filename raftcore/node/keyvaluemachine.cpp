@@ -83,12 +83,12 @@ bool KeyValueMachine::isQuestion(std::string_view text) const { return takeWord(
 bool KeyValueMachine::isCommand(std::string_view text)
 {
     const std::string_view command = takeWord(text);
-    const bool hasValue = text.find(' ') != std::string_view::npos;
+    const bool hasValue = text.contains(' ');
     if (takeWord(text).empty())
         return false;
     if (command == "get" || command == "del")
         return text.empty();
-    return command == "set" ? hasValue : command == "cas" && text.find(' ') != std::string_view::npos;
+    return command == "set" ? hasValue : command == "cas" && text.contains(' ');
 }
 
 std::string KeyValueMachine::snapshot() const
@@ -188,7 +188,7 @@ ApplyResult KeyValueMachine::apply(const Entry& entry)
 
 ApplyResult KeyValueMachine::set(std::string_view rest)
 {
-    const bool hasValue = rest.find(' ') != std::string_view::npos;
+    const bool hasValue = rest.contains(' ');
     const std::string key(takeWord(rest));
     if (key.empty() || !hasValue)
         return failure("expected: set KEY VALUE");
@@ -221,7 +221,7 @@ ApplyResult KeyValueMachine::remove(std::string_view rest)
 ApplyResult KeyValueMachine::compareAndSet(std::string_view rest)
 {
     const std::string key(takeWord(rest));
-    const bool hasBoth = rest.find(' ') != std::string_view::npos;
+    const bool hasBoth = rest.contains(' ');
     const std::string expected(takeWord(rest));
     if (key.empty() || !hasBoth)
         return failure("expected: cas KEY OLD NEW");

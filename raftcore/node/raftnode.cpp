@@ -54,7 +54,7 @@ Result<Ok> check(const NodeOptions& options)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The datagram size must be between 1,024 and 65,507 bytes."));
     const UdpAddress& own = options.members.at(options.id);
     Addresses addresses = options.movedMembers;
-    addresses.insert(options.members.begin(), options.members.end());
+    addresses.insert_range(options.members);
     for (const auto& [id, address] : addresses) {
         if (!id.isValid()) {
             return Error{QCoreApplication::translate("RaftNode", "The id that begins with %1 is not valid. An id has 1 to 15 printable ASCII "

@@ -192,7 +192,7 @@ private:
         for (const auto& member : disks->GetObject()) {
             const std::string_view name = trace::viewOf(member.name);
             const NodeId id = cluster::exactName(NodeId::parse(name).value_or(NodeId()), nodes);
-            if (std::find(nodes.begin(), nodes.end(), id) == nodes.end() || !member.value.IsObject())
+            if (!std::ranges::contains(nodes, id) || !member.value.IsObject())
                 return fail(name, ErrorText::tr("should be a node of the cluster, with an object as its value"), disks);
             Restored& disk = m_out.disks[id];
             readDisk(member.value, disk);

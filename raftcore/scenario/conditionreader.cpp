@@ -83,7 +83,7 @@ private:
 
     void only(std::vector<std::string_view> names)
     {
-        names.insert(names.end(), m_known.begin(), m_known.end());
+        names.append_range(m_known);
         if (const auto clean = m_lines.only(m_object, names); !clean && !m_error)
             m_error = clean.error();
     }

@@ -32,7 +32,7 @@ Director::Director(const Scenario& scenario, std::string variant, const trace::H
     : m_scenario(scenario), m_variant(std::move(variant)), m_state(header)
 {
     if (header.knows(trace::Known::Inputs)) // Another program's nodes appear only when they first act.
-        m_unstarted.insert(header.nodes.begin(), header.nodes.end());
+        m_unstarted.insert_range(header.nodes);
     for (const Step& step : m_scenario.steps) {
         if (!isIn(step.in, m_variant))
             continue;

@@ -32,7 +32,7 @@ bool namesNodes(std::string_view member)
 {
     constexpr std::array<std::string_view, 9> names{"node", "from", "to", "peer", "candidate",
                                                     "voter", "votedFor", "leader", "target"};
-    return std::find(names.begin(), names.end(), member) != names.end();
+    return std::ranges::contains(names, member);
 }
 
 bool matches(std::string_view name, const Json& wanted, const Json* is, const trace::ClusterState& state, const Names& names);
@@ -99,7 +99,7 @@ bool EventText::is(const Condition& wanted, const trace::ClusterState& after, co
         return false;
     if (!wanted.nodes.empty()) {
         const std::vector<NodeId> nodes = resolveAll(wanted.nodes, after, names);
-        if (std::find(nodes.begin(), nodes.end(), m_event.node) == nodes.end())
+        if (!std::ranges::contains(nodes, m_event.node))
             return false;
     }
     if (!wanted.members || wanted.members->MemberCount() == 0)

@@ -227,7 +227,7 @@ private:
         const std::vector<NodeId> nodes = nodesIn(given);
         const bool isLeaderMeant = std::holds_alternative<command::KillLeader>(given);
         const bool isToLeader = leader != nullptr && !std::holds_alternative<command::HealSame>(given)
-            && (isLeaderMeant || std::find(nodes.begin(), nodes.end(), leader->id) != nodes.end());
+            && (isLeaderMeant || std::ranges::contains(nodes, leader->id));
         if (isToLeader)
             step.as.emplace_back(leader->id, NodeId("leader"));
         const bool needsLeader = isToLeader || isLeaderMeant || (leader != nullptr && std::any_of(nodes.begin(), nodes.end(), isRole));

@@ -110,7 +110,7 @@ Result<Scenario> find(const std::string& nameOrPath)
 {
     QString path = QString::fromStdString(nameOrPath);
     std::vector<Shipped> all = shipped();
-    all.insert(all.end(), shippedExercises().begin(), shippedExercises().end());
+    all.append_range(shippedExercises());
     if (const QString item = QStringLiteral(":/%1.json").arg(path); path.startsWith(u"exam/") && !QFile::exists(path) && QFile::exists(item))
         path = item;
     std::vector<std::string> names;

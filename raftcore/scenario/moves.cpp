@@ -55,7 +55,7 @@ SuggestedEntry suggestedEntry(const Scenario& exercise)
     std::set<std::string> written;
     const auto note = [&written](const cluster::Command& command) {
         if (const auto* append = std::get_if<cluster::command::AppendCommand>(&command))
-            written.insert(append->entries.begin(), append->entries.end());
+            written.insert_range(append->entries);
     };
     for (const Step& step : exercise.steps)
         std::ranges::for_each(step.commands, note);

@@ -63,7 +63,7 @@ struct Replace {
         for (NodeId id : std::exchange(ids, {})) {
             one(id);
             for (const NodeId& node : isGroup(id) && !leavesAllSelectors ? resolveAll({id}, state, names, named) : std::vector{id}) {
-                if (std::find(ids.begin(), ids.end(), node) == ids.end())
+                if (!std::ranges::contains(ids, node))
                     ids.push_back(node);
             }
         }
@@ -111,7 +111,7 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterStat
 {
     std::vector<NodeId> all;
     const auto add = [&all](const NodeId& id) {
-        if (std::find(all.begin(), all.end(), id) == all.end())
+        if (!std::ranges::contains(all, id))
             all.push_back(id);
     };
     for (const NodeId& written : who) {

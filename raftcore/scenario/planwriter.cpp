@@ -110,7 +110,7 @@ void PlanWriter::connect(const Nodes& side)
     std::optional<trace::fault::Partition> wanted;
     std::vector<std::vector<NodeId>> groups(3);
     for (const std::size_t node : everybody())
-        groups[node == m_keptLeader ? 2 : std::ranges::count(side, node) > 0 ? 0 : 1].push_back(idOf(node));
+        groups[node == m_keptLeader ? 2 : std::ranges::contains(side, node) ? 0 : 1].push_back(idOf(node));
     std::erase_if(groups, [](const std::vector<NodeId>& group) { return group.empty(); });
     if (groups.size() > 1)
         wanted = {"free", groups};
@@ -188,7 +188,7 @@ void PlanWriter::elect(const position::Round& round)
     Nodes deniers;
     for (const std::size_t node : asked) {
         m_terms[node] = round.term;
-        if (std::ranges::count(round.voters, node) == 0)
+        if (!std::ranges::contains(round.voters, node))
             deniers.push_back(node);
     }
     const Text caption = wins

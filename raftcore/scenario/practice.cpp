@@ -84,7 +84,7 @@ private:
         Terms& log = *changed[puzzle.changedNode].log;
         log.resize(log.size() - below(std::min<std::size_t>(log.size(), 2)));
         log.push_back(log.back() + below(practiceTerms + 2 - log.back()));
-        return std::ranges::count(position, log, &position::Node::log) == 0
+        return !std::ranges::contains(position, log, &position::Node::log)
             && (position::objectionTo(changed) ? !isPossible
                                                : isPossible && position::findHistory(changed).plan);
     }
@@ -192,7 +192,7 @@ public:
         }
         if (!isFormer())
             addRepair();
-        m_lesson.steps.insert(m_lesson.steps.end(), m_refutations.begin(), m_refutations.end());
+        m_lesson.steps.append_range(m_refutations);
     }
 
 private:

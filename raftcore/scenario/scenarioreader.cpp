@@ -196,7 +196,7 @@ private:
             if (moveKindNamed(out.allow.back()).empty())
                 fail(json, "allow", withSuggestion(ErrorText::tr("contains “%1”, which is neither a command nor a fault").arg(out.allow.back()), out.allow.back(), verbs));
         });
-        if (std::find(out.allow.begin(), out.allow.end(), "add") != out.allow.end()) {
+        if (std::ranges::contains(out.allow, "add")) {
             for (std::uint64_t k = 1; k <= mostItems; ++k) // the goal may name nodes that the student adds
                 m_nodes.insert(NodeId::numbered(k));
         }
@@ -263,7 +263,7 @@ private:
         text(json, "title", variant.title, true);
         text(json, "about", variant.about);
         const std::vector<std::string> names = m_out.variantNames();
-        if (std::find(names.begin(), names.end(), variant.name) != names.end())
+        if (std::ranges::contains(names, variant.name))
             fail(json, "name", ErrorText::tr("is already used by another variant"));
         variant.cluster = m_out.cluster;
         if (const Json* cluster = trace::find(json, "cluster"); cluster && !m_error) {
@@ -279,7 +279,7 @@ private:
         list(object, "in", mostVariants + 1, [&](const Json& item) {
             const std::string name = item.IsString() ? std::string(trace::viewOf(item)) : std::string();
             const std::vector<std::string> names = m_out.variantNames();
-            if (std::find(names.begin(), names.end(), name) == names.end())
+            if (!std::ranges::contains(names, name))
                 return fail(object, "in", ErrorText::tr("should contain names of variants, or “standard”"));
             out.push_back(name);
         });
@@ -578,7 +578,7 @@ private:
 
 bool isIn(const In& in, std::string_view variant)
 {
-    return in.empty() || std::find(in.begin(), in.end(), variant) != in.end();
+    return in.empty() || std::ranges::contains(in, variant);
 }
 
 const Question* questionOf(const Step& step, std::string_view variant)
@@ -611,7 +611,7 @@ std::vector<std::string> Scenario::variantNames() const
 std::optional<std::size_t> Scenario::stepThatPlays(std::string_view variant) const
 {
     const auto found = std::ranges::find_if(steps, [variant](const Step& step) {
-        return step.ask && !variant.empty() && std::ranges::count(step.ask->keys, variant, &AnswerKey::plays) > 0;
+        return step.ask && !variant.empty() && std::ranges::contains(step.ask->keys, variant, &AnswerKey::plays);
     });
     return found == steps.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - steps.begin()));
 }

@@ -53,7 +53,7 @@ bool holdsAnything(const QString& path)
 
 bool contains(const std::vector<NodeId>& nodes, NodeId node)
 {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 // A user's own cluster may have a name like a temporary one, so only this file lets a directory be removed.

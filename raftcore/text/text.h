@@ -41,7 +41,7 @@ public:
 
     bool isEmpty() const { return m_words.empty(); }
     void clear() { m_words.clear(); }
-    bool contains(const Text& part) const { return m_words.find(part.m_words) != std::string::npos; }
+    bool contains(const Text& part) const { return m_words.contains(part.m_words); }
     const std::string& toStdString() const { return m_words; }
     operator const std::string&() const { return m_words; }
     operator std::string_view() const { return m_words; }

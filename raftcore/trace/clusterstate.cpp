@@ -21,15 +21,15 @@ constexpr Duration endedFor{2'000'000};
 
 bool matches(const std::vector<NodeId>& nodes, const NodeId& id)
 {
-    return nodes.empty() || std::find(nodes.begin(), nodes.end(), id) != nodes.end();
+    return nodes.empty() || std::ranges::contains(nodes, id);
 }
 
 bool shareGroup(const fault::Partition& partition, const NodeId& a, const NodeId& b)
 {
     return std::any_of(partition.groups.begin(), partition.groups.end(),
                        [&](const std::vector<NodeId>& group) {
-                           return std::find(group.begin(), group.end(), a) != group.end()
-                               && std::find(group.begin(), group.end(), b) != group.end();
+                           return std::ranges::contains(group, a)
+                               && std::ranges::contains(group, b);
                        });
 }
 
@@ -238,7 +238,7 @@ void Fold::run()
 void Fold::noteTimedFault(const CommandGiven& event)
 {
     m_state.m_timedFault = {};
-    if (event.command.find(R"("lastsUs":)") == std::string::npos)
+    if (!event.command.contains(R"("lastsUs":)"))
         return;
     const Result<JsonLines> command = JsonLines::parse(event.command);
     if (!command || !command->root().IsObject())
@@ -254,7 +254,7 @@ void Fold::noteTimedFault(const CommandGiven& event)
 void Fold::noteAction(const CommandGiven& event)
 {
     std::uint64_t number = 0;
-    if (event.command.find(R"("action":)") != std::string::npos) {
+    if (event.command.contains(R"("action":)")) {
         const Result<JsonLines> command = JsonLines::parse(event.command);
         const Json* action = command && command->root().IsObject() ? find(command->root(), "action") : nullptr;
         number = action != nullptr && action->IsUint64() ? action->GetUint64() : 0;

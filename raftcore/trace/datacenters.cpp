@@ -28,7 +28,7 @@ void removeEmptyOnes(DataCenters& centers)
 
 bool DataCenter::has(const NodeId& node) const
 {
-    return std::ranges::find(nodes, node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 std::vector<NodeId> DataCenters::names() const
@@ -111,7 +111,7 @@ void DataCenters::move(const NodeId& node, const NodeId& name)
 void DataCenters::keepOnly(const std::vector<NodeId>& nodes)
 {
     for (DataCenter& each : all)
-        std::erase_if(each.nodes, [&](const NodeId& node) { return std::ranges::count(nodes, node) == 0; });
+        std::erase_if(each.nodes, [&](const NodeId& node) { return !std::ranges::contains(nodes, node); });
     removeEmptyOnes(*this);
 }
 

@@ -59,7 +59,7 @@ void Fold::on(const CommandGiven& event)
 {
     noteTimedFault(event);
     noteAction(event);
-    if (event.command.find(R"("do":"client")") == std::string::npos)
+    if (!event.command.contains(R"("do":"client")"))
         return;
     const Result<JsonLines> command = JsonLines::parse(event.command);
     if (!command || !command->root().IsObject())

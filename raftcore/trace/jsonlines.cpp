@@ -92,7 +92,7 @@ Result<Ok> JsonLines::only(const Json& object, const std::vector<std::string_vie
         const auto isTwice = [name](const auto& other) { return viewOf(other.name) == name; };
         if (std::any_of(object.MemberBegin(), member, isTwice))
             return atLine(lineOfText(member->name.GetString()), files::ErrorText::tr("“%1” appears twice").arg(name));
-        if (std::find(names.begin(), names.end(), name) != names.end())
+        if (std::ranges::contains(names, name))
             continue;
         std::string known;
         for (const std::string_view each : names)

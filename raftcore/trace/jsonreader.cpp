@@ -18,7 +18,7 @@ using Document = rapidjson::GenericDocument<rapidjson::UTF8<>, rapidjson::Memory
 Result<Ok> parse(std::string_view line, Document& document)
 {
     constexpr unsigned flags = rapidjson::kParseIterativeFlag | rapidjson::kParseValidateEncodingFlag;
-    if (line.find('\0') != std::string_view::npos)
+    if (line.contains('\0'))
         return Error{files::ErrorText::tr("this is not JSON: it contains a zero byte")};
     document.Parse<flags>(line.data(), line.size());
     if (document.HasParseError()) {

@@ -158,7 +158,7 @@ public:
         if (m_header.configuration.voters.empty()) // a node that joined later does not know the founders
             m_header = header;
         m_origin = std::min(m_origin, part.began);
-        m_nodes.insert(header.nodes.begin(), header.nodes.end());
+        m_nodes.insert_range(header.nodes);
         std::vector<MemberPart>& parts = m_parts[part.node];
         const auto place = std::ranges::lower_bound(parts, part.began, {}, &MemberPart::began);
         if (place == parts.end() || place->began != part.began) // else the same file, given twice

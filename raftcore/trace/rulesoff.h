@@ -17,7 +17,7 @@ inline void noteRule(const RuleSwitched& rule, std::vector<std::string>& everOff
     const std::optional<Rule> known = ruleFromString(rule.name);
     const bool isOffAnyway = known && !RuleBook().isOn(*known);
     const bool deviates = known && isChange(*known) ? rule.on : !rule.on && !isOffAnyway;
-    if (deviates && std::find(everOff.begin(), everOff.end(), rule.name) == everOff.end())
+    if (deviates && !std::ranges::contains(everOff, rule.name))
         everOff.push_back(rule.name);
 }
 inline void noteRule(const Event& event, std::vector<std::string>& everOff)

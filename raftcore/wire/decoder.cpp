@@ -43,7 +43,7 @@ std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& 
     out.src = in.node(RootKey::Src);
     if (out.src == out.dest)
         in.refuse(Cause::SelfSent, "its sender is its receiver, " + printable(out.src.view()));
-    if (!options.senders.empty() && std::ranges::find(options.senders, out.src) == options.senders.end())
+    if (!options.senders.empty() && !std::ranges::contains(options.senders, out.src))
         in.refuse(Cause::UnknownSender, printable(out.src.view()) + " is no member of this cluster");
     const std::string_view text = in.text(RootKey::Id);
     const auto id = readId(text);

@@ -32,7 +32,7 @@ std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state)
         active.id = active.repeat->id;
     std::ranges::stable_sort(listed, {}, &ActiveFault::id);
     for (ActiveFault& active : wrongNow(state)) {
-        if (active.repeat && std::ranges::count(listed, active.repeat->id, &ActiveFault::id) > 0) {
+        if (active.repeat && std::ranges::contains(listed, active.repeat->id, &ActiveFault::id)) {
             const bool staysDown = active.repeat->lasts == raft::Duration::zero()
                 && std::holds_alternative<raft::trace::fault::Down>(active.fault);
             if (!staysDown)

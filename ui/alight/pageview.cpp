@@ -290,7 +290,7 @@ void PageView::activate(int item)
 bool PageView::isChosen(const Row& choice) const
 {
     const std::vector<raft::Rule> now = alight::deviationsAt(*choice.line, m_rules);
-    return choice.rule ? std::ranges::count(now, *choice.rule) > 0 : now.empty();
+    return choice.rule ? std::ranges::contains(now, *choice.rule) : now.empty();
 }
 
 // A line has one form at a time, so this takes back the others.
@@ -298,7 +298,7 @@ void PageView::choose(const Row& choice)
 {
     std::vector<raft::cluster::Command> commands;
     for (const raft::Rule rule : deviationsOf(m_rules)) {
-        const bool isOfLine = std::ranges::count(alight::deviationsAt(*choice.line, m_rules), rule) > 0;
+        const bool isOfLine = std::ranges::contains(alight::deviationsAt(*choice.line, m_rules), rule);
         if ((isOfLine && rule != choice.rule) || (choice.rule && contradict(rule, *choice.rule)))
             commands.emplace_back(raft::cluster::command::SetRule{rule, !isChange(rule)});
     }

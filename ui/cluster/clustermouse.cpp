@@ -182,7 +182,7 @@ const picture::FrameShape* ClusterView::frameToEnter(Gesture gesture, QPointF po
     if (gesture != Gesture::Relocate && (gesture != Gesture::Link || std::ranges::any_of(m_picture.nodes, isHit)))
         return nullptr;
     const picture::FrameShape* frame = picture::frameAt(m_picture, point);
-    return frame && std::ranges::count(frame->label.nodes, m_gestureNode) == 0 ? frame : nullptr;
+    return frame && !std::ranges::contains(frame->label.nodes, m_gestureNode) ? frame : nullptr;
 }
 
 // From node to node: cuts that direction, or mends it if it is cut.

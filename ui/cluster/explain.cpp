@@ -120,7 +120,7 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         std::vector<raft::NodeId> nodes;
         for (const std::size_t i : side)
             nodes.push_back(m_session.shownState().nodes[i].id);
-        if (std::ranges::count(nodes, id) > 0)
+        if (std::ranges::contains(nodes, id))
             lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(nodes), standingOf(side, m_session.shownState()).label);
     }
     if (node->paused)

@@ -104,7 +104,7 @@ bool crosses(const QLineF& line, const QRectF& rect)
 const FrameShape* frameOf(const Picture& picture, const raft::NodeId& node)
 {
     return firstShape(picture.frames,
-                      [&](const FrameShape& each) { return std::ranges::count(each.label.nodes, node) > 0; });
+                      [&](const FrameShape& each) { return std::ranges::contains(each.label.nodes, node); });
 }
 
 const PairShape* pairOf(const Picture& picture, const raft::NodeId& one, const raft::NodeId& other)

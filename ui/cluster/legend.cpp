@@ -232,7 +232,7 @@ void Legend::addPresentMarks()
         return;
     const std::size_t before = m_seen.size();
     const auto add = [this](Mark mark, bool isPresent) {
-        if (isPresent && std::ranges::find(m_seen, mark) == m_seen.end())
+        if (isPresent && !std::ranges::contains(m_seen, mark))
             m_seen.insert(m_seen.begin(), mark);
     };
     const raft::trace::ClusterState& state = m_session.shownState();

@@ -133,7 +133,7 @@ void ClusterPainter::drawBundles(QPainter& painter, const Picture& picture) cons
             painter.drawLine(bundle.line.p2(), bundle.line.pointAt(bundle.back->at));
     }
     for (const PairShape& pair : picture.pairs) {
-        if (pair.label.hasFault && std::ranges::count(picture.bundles, pair.line, &BundleShape::line) > 0)
+        if (pair.label.hasFault && std::ranges::contains(picture.bundles, pair.line, &BundleShape::line))
             drawPair(painter, pair); // The bundle would hide it.
     }
     for (const BundleShape& bundle : picture.bundles) {

@@ -98,7 +98,7 @@ void outlineSides(Picture& picture)
         shape.strangers.clear();
         QList<QPointF> others;
         for (const NodeShape& node : picture.nodes)
-            (std::ranges::count(shape.enclosed, node.id) > 0 ? shape.centers : others).append(node.center);
+            (std::ranges::contains(shape.enclosed, node.id) ? shape.centers : others).append(node.center);
         shape.hull = hullOf(shape.centers, shape.reach);
         const QPolygonF near = hullOf(shape.centers, shape.reach + picture.radius * 0.8);
         const auto isInside = [&near](QPointF center) { return near.containsPoint(center, Qt::OddEvenFill); };
@@ -121,9 +121,9 @@ std::optional<double> borderOn(const LinkShape& lane, const Picture& picture)
 {
     std::optional<double> border;
     for (const SideShape& side : picture.sides) {
-        if (std::ranges::count(side.enclosed, lane.from) == 0)
+        if (!std::ranges::contains(side.enclosed, lane.from))
             continue;
-        if (std::ranges::count(side.nodes, lane.to) > 0)
+        if (std::ranges::contains(side.nodes, lane.to))
             return std::nullopt;
         constexpr double step = 1.0 / 32;
         double share = 3 * step;

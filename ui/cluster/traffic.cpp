@@ -306,7 +306,7 @@ private:
     // all else that is in focus, and an election is never hidden.
     bool isApart(const PacketState& packet) const
     {
-        if (std::ranges::count(m_look.apart, packet.id) > 0)
+        if (std::ranges::contains(m_look.apart, packet.id))
             return true;
         const bool isWanted = isLinkInFocus(packet.from, packet.to)
             || (m_isBundled && ((packet.msg && isOfElection(kindOf(*packet.msg))) || isInFocus(m_picture, m_look, packet.from, packet.to)));

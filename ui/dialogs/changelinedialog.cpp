@@ -84,7 +84,7 @@ void ChangeLineDialog::choose(std::size_t line, int item)
         item > 0 ? std::optional(changes.at(static_cast<std::size_t>(item) - 1)) : std::nullopt;
     std::vector<raft::cluster::Command> commands;
     for (const raft::Rule rule : deviationsOf(m_session.state().rules())) {
-        if (chosen ? !isChange(rule) && contradict(rule, *chosen) : std::ranges::count(changes, rule) > 0)
+        if (chosen ? !isChange(rule) && contradict(rule, *chosen) : std::ranges::contains(changes, rule))
             commands.emplace_back(raft::cluster::command::SetRule{rule, !isChange(rule)});
     }
     if (chosen)

@@ -55,7 +55,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
             choice->addButton(button, group);
             grid->addWidget(button, row, group + 1, Qt::AlignCenter);
         }
-        const auto side = std::ranges::find_if(sides, [i](const Side& each) { return std::ranges::count(each, i) > 0; });
+        const auto side = std::ranges::find_if(sides, [i](const Side& each) { return std::ranges::contains(each, i); });
         const int proposed = (site && site->nodes.size() < count ? home == site : (i + count - first) % count < minority) ? 0 : 1;
         choice->button(m_isParted && side != sides.end() ? static_cast<int>(side - sides.begin()) : proposed)->setChecked(true);
         connect(choice, &QButtonGroup::idToggled, this, &PartitionDialog::check);
@@ -122,7 +122,7 @@ std::vector<raft::cluster::Command> PartitionDialog::commandsFor(const raft::tra
 void PartitionDialog::check()
 {
     const auto parts = groups();
-    const auto holds = [](const std::vector<raft::NodeId>& nodes, const raft::NodeId& node) { return std::find(nodes.begin(), nodes.end(), node) != nodes.end(); };
+    const auto holds = [](const std::vector<raft::NodeId>& nodes, const raft::NodeId& node) { return std::ranges::contains(nodes, node); };
     const auto someHasMajority = [&](bool ofRunning) {
         return std::any_of(parts.begin(), parts.end(), [&](const std::vector<raft::NodeId>& group) {
             const auto counts = [&](const raft::NodeId& voter) { return std::optional(holds(group, voter) && (!ofRunning || holds(m_running, voter))); };

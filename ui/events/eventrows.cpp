@@ -97,7 +97,7 @@ void EventRows::update(const raft::index::RunIndex& run)
     if (m_search.isBusy())
         return;
     if (m_finishedAt != 0) {
-        m_found.insert(m_found.end(), m_finding.begin(), m_finding.end());
+        m_found.append_range(m_finding);
         m_searched = std::exchange(m_finishedAt, 0);
     }
     if (run.size() > m_run.size()) {

@@ -32,7 +32,7 @@ bool hasBegunAgain(const Event& healing, const ClusterState& state, const RunInd
 {
     const auto& spans = index.timeline().faults();
     const auto healed = std::ranges::find(spans, healing.n, &raft::index::FaultSpan::healed);
-    return healed != spans.end() && std::ranges::count(state.faults, healed->fault, &ActiveFault::fault) > 0;
+    return healed != spans.end() && std::ranges::contains(state.faults, healed->fault, &ActiveFault::fault);
 }
 
 bool isElectionOver(const raft::VoteDecided& vote, const ClusterState& state)
@@ -64,7 +64,7 @@ bool isEventUndone(std::uint64_t n, const ClusterState& state, const TraceStore&
     if (kind.is<raft::CommitAdvanced, raft::LogTruncated, Requested, Responded, Violated>())
         return false;
     if (const auto* began = std::get_if<FaultBegan>(&event.body))
-        return std::ranges::count(state.faults, began->id, &ActiveFault::id) == 0;
+        return !std::ranges::contains(state.faults, began->id, &ActiveFault::id);
     if (kind.is<FaultHealed>())
         return hasBegunAgain(event, state, index);
     if (const auto* vote = std::get_if<raft::VoteDecided>(&event.body);

@@ -108,13 +108,13 @@ void ActiveFaults::refresh()
     std::vector<faults::Failure> failures = faults::failuresIn(m_session.state());
     QLayout* buttons = m_buttons->layout();
     // A healed fault keeps its place under the pointer, so that a second click does not heal the next one.
-    const auto isShown = [this](const auto& each) { return std::ranges::count(m_shownFaults, each) > 0; };
+    const auto isShown = [this](const auto& each) { return std::ranges::contains(m_shownFaults, each); };
     if (m_buttons->underMouse() && !m_shownFaults.empty() && failures == m_shownFailures
         && std::ranges::all_of(now, isShown)) {
         for (std::size_t k = 0; k < m_shownFaults.size(); ++k)
             buttons->itemAt(static_cast<int>(k))
                 ->widget()
-                ->setEnabled(std::ranges::count(now, m_shownFaults[k]) > 0);
+                ->setEnabled(std::ranges::contains(now, m_shownFaults[k]));
         return;
     }
     const bool isEmpty = now.empty() && failures.empty();

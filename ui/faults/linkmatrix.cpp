@@ -153,7 +153,7 @@ void LinkMatrix::paintEvent(QPaintEvent*)
             if (from == to)
                 continue;
             const raft::NodeId &a = state.nodes[from].id, &b = state.nodes[to].id;
-            const bool isPainted = std::ranges::count(m_painted, Cell{from, to}) > 0;
+            const bool isPainted = std::ranges::contains(m_painted, Cell{from, to});
             const LinkState link = !isPainted ? faults.effectOn(a, b).state : *m_painting ? LinkState::Blocked : LinkState::Working;
             const QRectF rect = rectOf({from, to});
             const QColor line = theme.color(link == LinkState::Working ? ColorRole::Good : ColorRole::Fault);
@@ -204,7 +204,7 @@ void LinkMatrix::mouseMoveEvent(QMouseEvent* event)
 {
     const auto cell = cellAt(event->position());
     hoverCell(cell);
-    if (!m_painting || !cell || std::ranges::count(m_painted, *cell) > 0)
+    if (!m_painting || !cell || std::ranges::contains(m_painted, *cell))
         return;
     m_painted.push_back(*cell);
     update();

@@ -26,7 +26,7 @@ Group without(const Group& all, const Group& some)
 {
     Group rest;
     for (const NodeId& id : all) {
-        if (std::find(some.begin(), some.end(), id) == some.end())
+        if (!std::ranges::contains(some, id))
             rest.push_back(id);
     }
     return rest;

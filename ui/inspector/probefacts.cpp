@@ -75,10 +75,9 @@ std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
 {
     if (witness::isOfProbe(seen.what) || seen.what == witness::ran)
         return seen.what == witness::fields ? std::nullopt : probed::parsePath(seen.detail);
-    const bool hasPlace = std::ranges::count(std::array{witness::holds, witness::waits, witness::leaks,
+    const bool hasPlace = std::ranges::contains(std::array{witness::holds, witness::waits, witness::leaks,
                                                         witness::panic, witness::race},
-                                             seen.what)
-        > 0;
+                                             seen.what);
     const std::optional<why::program::CodePlace> place =
         hasPlace ? why::program::parsePlace(seen.text) : std::nullopt;
     if (!place || place->line == 0)
@@ -201,7 +200,7 @@ void ProbeFacts::addNode(Facts& facts, const raft::trace::NodeState& node, std::
         variablesOf(probed::parseState(seen->text),
                     node.up ? ProbeTr::tr("IN MEMORY") : ProbeTr::tr("IN MEMORY BEFORE THE CRASH"));
     std::erase_if(facts.sections.front().facts, [&](const Fact& inferred) {
-        return std::ranges::count(read.facts, inferred.label, &Fact::label) > 0;
+        return std::ranges::contains(read.facts, inferred.label, &Fact::label);
     });
     read.facts.push_back(
         {.label = ProbeTr::tr("Last change: %1 %2").arg(text::of(node.id), probetext::sentence(*seen)),

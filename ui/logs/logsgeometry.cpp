@@ -67,7 +67,7 @@ void addFocus(Layout& layout, const scene::Scene& scene, const Measures& m, doub
             row.next = middleOf(mark->next);
             row.match = middleOf(mark->match);
         }
-        if (scene.counted && isVisible(scene.counted->index, layout) && std::ranges::count(scene.counted->holders, row.node) > 0)
+        if (scene.counted && isVisible(scene.counted->index, layout) && std::ranges::contains(scene.counted->holders, row.node))
             layout.frames.push_back({cellAt(scene.counted->index, row.top, m, scrollX)});
     }
     layout.notes = scene.logNotes;

@@ -53,7 +53,7 @@ QString stillLearning(const raft::trace::ChangeView& change, const ClusterState&
 
 bool holds(const std::vector<NodeId>& list, const NodeId& node)
 {
-    return std::find(list.begin(), list.end(), node) != list.end();
+    return std::ranges::contains(list, node);
 }
 
 QString groupName(Group group)

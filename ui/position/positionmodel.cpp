@@ -112,7 +112,7 @@ bool PositionModel::isObjectedTo(const QModelIndex& cell) const
     const position::Cell wanted{static_cast<std::size_t>(cell.row()),
                                 cell.column() < FirstEntry ? 0 : placeInLog(cell) + 1};
     return m_marksObjection && report() != nullptr && !isBox(cell) && cell.column() != NextIndex
-        && std::ranges::count(report()->occurrence.cells, wanted) > 0;
+        && std::ranges::contains(report()->occurrence.cells, wanted);
 }
 
 int PositionModel::rowCount(const QModelIndex& parent) const

@@ -176,7 +176,7 @@ void MovePad::refresh()
         m_nodes[i]->setChecked(id == m_move.node);
         m_hearers[i]->setText(name);
         m_hearers[i]->setAccessibleName(tr("%1 hears of it").arg(name));
-        m_hearers[i]->setChecked(std::ranges::count(m_move.reaches, id) > 0);
+        m_hearers[i]->setChecked(std::ranges::contains(m_move.reaches, id));
         m_hearers[i]->setEnabled(m_asksWhoHears && id != m_move.node);
     }
     for (std::size_t i = 0; i < m_kinds.size(); ++i) {

@@ -40,7 +40,7 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
     // The clock's commands are no part of an action, and may come from a timer while the action shows a dialog.
     const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);
     if (m_gathered && !aboutTime) {
-        m_gathered->insert(m_gathered->end(), commands.begin(), commands.end());
+        m_gathered->append_range(commands);
         return;
     }
     if (commands.empty())

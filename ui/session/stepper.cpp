@@ -116,7 +116,7 @@ void Stepper::takeWaiting()
             const std::deque<Waiting> later =
                 std::exchange(m_waiting, {}); // The move's own commands come first.
             move();
-            m_waiting.insert(m_waiting.end(), later.begin(), later.end());
+            m_waiting.append_range(later);
             continue;
         }
         if (const Step* step = onlyCommand<Step>(next)) {

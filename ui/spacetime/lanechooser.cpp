@@ -45,7 +45,7 @@ void LaneChooser::fillMenu()
     int place = 0;
     for (const raft::index::NodeLife& life : m_session.index().timeline().nodes()) {
         auto* box = new QCheckBox(withoutMnemonic(text::of(life.id)), form);
-        box->setChecked(std::ranges::count(m_hidden, life.id) == 0);
+        box->setChecked(!std::ranges::contains(m_hidden, life.id));
         grid->addWidget(box, 1 + place / columns, place % columns);
         ++place;
         connect(all, &QCheckBox::clicked, box, &QCheckBox::setChecked);

@@ -169,7 +169,7 @@ void WhyView::lay()
             lines.push_back({tr("Play the lesson"), FontRole::Caption, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
             linkTo([this, wanted = QString::fromStdString(reason.lesson)] { Q_EMIT lessonWanted(wanted); });
         }
-        if (reason.rule && std::ranges::count(cited, *reason.rule) == 0)
+        if (reason.rule && !std::ranges::contains(cited, *reason.rule))
             cited.push_back(*reason.rule);
     }
     if (!m_answer.help.isEmpty())
@@ -237,7 +237,7 @@ void WhyView::showMistake()
         const std::vector<why::Finding>& found = m_answer.findings;
         if (!reason.hasPlace || found.empty() || found.front().isAlsoFound)
             return reason.hasPlace;
-        return std::ranges::count(found.front().events, reason.event) > 0
+        return std::ranges::contains(found.front().events, reason.event)
             || std::ranges::any_of(found.front().claims, [&](const auto& claim) { return claim.text == reason.sentence; });
     });
     if (const auto first = place != m_answer.reasons.end() ? place : lost; first != m_answer.reasons.end())

@@ -69,7 +69,7 @@ void field(std::string& row, std::string_view text, bool isLast = false)
 std::string csvText(std::string_view text)
 {
     const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool isFormula = first != std::string_view::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos;
+    const bool isFormula = first != std::string_view::npos && std::string_view("=+-@").contains(text[first]);
     // Depending on the locale, spreadsheets also split cells at semicolons and tabs.
     const std::string quote = text.find_first_of("\",;\t\r\n") == std::string_view::npos ? "" : "\"";
     std::string cell = quote + (isFormula ? "'" : "");

@@ -127,7 +127,7 @@ void EtcdTlaExporter::survey(const Event& event)
 
 void EtcdTlaExporter::beginSurvey(const Header& header)
 {
-    const bool takesShortcuts = std::ranges::count(header.rulesOff, toString(Rule::Shortcuts)) == 0;
+    const bool takesShortcuts = !std::ranges::contains(header.rulesOff, toString(Rule::Shortcuts));
     for (const NodeId& id : header.configuration.voters)
         m_surveyed[id].takesShortcuts = takesShortcuts;
 }

@@ -127,7 +127,7 @@ std::string forMermaid(std::string_view text)
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
-        if (special.find(c) != std::string_view::npos || (c == ':' && text.substr(i, 2) != ": "))
+        if (special.contains(c) || (c == ':' && text.substr(i, 2) != ": "))
             out.append("#").append(std::to_string(static_cast<int>(c))).append(";");
         else
             out += c;
@@ -196,7 +196,7 @@ std::string forPlantUml(std::string_view text)
     std::string out;
     char before = 0;
     for (const char c : text) {
-        const bool isMarkup = always.find(c) != std::string_view::npos || ((c == before || out.empty()) && doubled.find(c) != std::string_view::npos);
+        const bool isMarkup = always.contains(c) || ((c == before || out.empty()) && doubled.contains(c));
         if (isMarkup)
             out += unicode(c);
         else

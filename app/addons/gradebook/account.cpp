@@ -14,7 +14,7 @@ QString adviceFor(const Gradebook& book, const GradedFile& file)
         return GradeTr::tr("Unpack it with another program, and grade the folder.");
     if (!file.isSubmission)
         return GradeTr::tr("Look at it, or ask for the file that “Hand in” saved.");
-    if (file.grade.reason.find("--regrade") != std::string::npos)
+    if (file.grade.reason.contains("--regrade"))
         return GradeTr::tr("If you changed the exercise, add --regrade.");
     return file.madeFor == book.exercises[file.exercise].title()
         ? GradeTr::tr("If you changed the exercise, grade with the version that you handed out.")

@@ -322,7 +322,7 @@ private:
         auto found = sendersInExport(text, QString::fromStdString(folder));
         if (std::vector<Sender> senders = sendersInMetadata(text); !senders.empty())
             found[folder] = std::move(senders);
-        m_metadata.insert(found.begin(), found.end());
+        m_metadata.insert_range(found);
         return !found.empty();
     }
 

@@ -119,7 +119,7 @@ private:
         Students all;
         for (const QString& text : texts) {
             if (const auto found = m_places.find({kind, text}); found != m_places.end())
-                all.insert(found->second.begin(), found->second.end());
+                all.insert_range(found->second);
         }
         return all;
     }
@@ -461,8 +461,8 @@ private:
                 : QString(file.senders.front().download + u'/' + file.senders.front().group);
         };
         for (const GradedFile& file : m_book.files) {
-            typists[idKey(typedIn(file))].insert(file.owners.begin(), file.owners.end());
-            groups[groupOf(file)].insert(file.owners.begin(), file.owners.end());
+            typists[idKey(typedIn(file))].insert_range(file.owners);
+            groups[groupOf(file)].insert_range(file.owners);
         }
         for (GradedFile& file : m_book.files) {
             const QString typed = idKey(typedIn(file));

@@ -63,7 +63,7 @@ Exercises exercisesNamedBy(const QString& download, const std::map<QString, Exer
             continue;
         if (list.match(name, at + phrase.size()).hasMatch())
             return {};
-        named.insert(exercises.begin(), exercises.end());
+        named.insert_range(exercises);
     }
     return named;
 }

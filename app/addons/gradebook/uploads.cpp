@@ -230,8 +230,8 @@ private:
         GradeColumn column{assignment != nullptr ? assignment->column : exercise.title(),
                            theirPoints.value_or(exercise.mostPoints())};
         // Canvas would take two columns of one name for the same one, even in different files.
-        if (std::ranges::count(m_columns, column.title, &GradeColumn::title) > 0
-            || std::ranges::count(uploadColumns(m_platform), column.title, &UploadColumn::name) > 0)
+        if (std::ranges::contains(m_columns, column.title, &GradeColumn::title)
+            || std::ranges::contains(uploadColumns(m_platform), column.title, &UploadColumn::name))
             column.title += u" #%1"_s.arg(index + 1);
         for (const std::size_t place : m_upload.students) {
             if (!m_book.hasGrade(place, index))

@@ -85,7 +85,7 @@ void Addresses::settle(std::vector<Lines>& files, const std::vector<std::string>
     std::set<NodeId> writers;
     for (const Lines& lines : files) {
         const std::set<NodeId> own = writersOf(lines);
-        writers.insert(own.begin(), own.end());
+        writers.insert_range(own);
         for (const Line& line : lines) {
             const NodeId node = line.node.isEmpty() && own.size() == 1 ? *own.begin() : line.node;
             if (const auto found = m_own.find(placeOf(line)); found != m_own.end() && !node.isEmpty())
@@ -109,7 +109,7 @@ void Addresses::separateServers(const NodeId& node, const std::vector<Lines*>& f
     bool overlap = false;
     for (std::size_t i = 0; i < files.size(); ++i) {
         const std::string current = QString::fromStdString(fileNames[i]).remove(rotation).toStdString();
-        servers.push_back(std::ranges::count(fileNames, current) > 0 ? current : fileNames[i]);
+        servers.push_back(std::ranges::contains(fileNames, current) ? current : fileNames[i]);
         for (std::size_t k = 0; k < i; ++k)
             overlap = overlap || (servers[k] != servers[i] && overlapInTime(*files[k], *files[i]));
     }
@@ -212,7 +212,7 @@ void Addresses::warnIn(Run& run) const
 {
     for (const NodeId& node : run.nodes) {
         const auto warning = m_warnings.find(node);
-        if (warning != m_warnings.end() && std::ranges::count(run.warnings, warning->second) == 0)
+        if (warning != m_warnings.end() && !std::ranges::contains(run.warnings, warning->second))
             run.warnings.push_back(warning->second);
     }
     // A lone writer is none of the nodes that it speaks of. With several, each may be one that another speaks of.

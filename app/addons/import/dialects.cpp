@@ -6,7 +6,7 @@ namespace raft::trace::logs {
 
 bool mentions(const Line& line, std::string_view part)
 {
-    return line.text.find(part) != std::string::npos;
+    return line.text.contains(part);
 }
 
 QRegularExpressionMatch matchPhrase(const std::vector<Phrase>& phrases, const QString& text, Line& line)

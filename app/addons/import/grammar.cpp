@@ -464,7 +464,7 @@ private:
             if (word == u"#") {
                 const auto& terms = m_result.terms;
                 if (!isQuantity && slot != m_result.node && slot != m_result.subject
-                    && std::find(terms.begin(), terms.end(), slot) == terms.end())
+                    && !std::ranges::contains(terms, slot))
                     m_result.otherNumbers.push_back(slot);
                 ++slot;
                 continue;

@@ -379,7 +379,7 @@ void completeLinesOfNats(Lines& lines)
 
 bool isLibrary(std::string_view format)
 {
-    return std::ranges::count(libraries(), format, &Library::name) > 0;
+    return std::ranges::contains(libraries(), format, &Library::name);
 }
 
 std::string libraryOf(const std::vector<Lines>& files)

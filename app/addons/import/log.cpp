@@ -411,7 +411,7 @@ std::vector<std::string> filesIn(const std::vector<std::string>& paths)
             : folder.entryList(QStringLiteral("*.log *.log.* *.txt *.out *.err").split(u' '), QDir::Files);
         for (const QString& name : names)
             found.push_back(folder.filePath(name).toStdString());
-        if (names.isEmpty() && std::find(found.begin(), found.end(), path) == found.end())
+        if (names.isEmpty() && !std::ranges::contains(found, path))
             found.push_back(path);
     }
     return found;

@@ -143,7 +143,7 @@ Message messageOf(const Line& line)
     const std::string_view text = messageText(line);
     const Term term =
         line.isExported ? termFrom(exportedTerm.match(searchedPart(text)).captured(1)) : line.term;
-    const bool isPre = text.find("PreVote") != std::string_view::npos;
+    const bool isPre = text.contains("PreVote");
     const Wording wording = wordingOf(line);
     if (line.meaning == Meaning::Vote
         || (line.meaning != Meaning::Denial && wording.isAboutVotes && wording.accepts))

@@ -121,7 +121,7 @@ NodeId HostNames::ofFile(const std::string& path, const std::vector<std::string>
 void HostNames::explainIn(Run& run) const
 {
     for (const auto& [host, id] : m_ids) {
-        if (host != id.view() && std::find(run.nodes.begin(), run.nodes.end(), id) != run.nodes.end())
+        if (host != id.view() && std::ranges::contains(run.nodes, id))
             run.notes.push_back(id.toString() + " is “" + host + "”.");
     }
 }

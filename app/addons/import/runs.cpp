@@ -37,7 +37,7 @@ std::vector<Run> splitByTests(Lines lines)
         const bool isOver = runs.back().result != TestResult::Unknown;
         if (line.meaning == Meaning::RunStart) {
             // The labs start their nodes before they print the test's name.
-            const bool isSetup = runs.back().name.find(' ') == std::string::npos && !hasElection;
+            const bool isSetup = !runs.back().name.contains(' ') && !hasElection;
             if (isOver || (hasNodes && !isSetup))
                 begin();
             runs.back().name = line.words;
@@ -128,8 +128,8 @@ void splitByGroup(Run& run, std::vector<Run>& runs)
         if (showsGroup && !line.group.empty())
             groups[line.group];
         hasOthers = hasOthers || (line.isElection() && line.group.empty());
-        run.mayBeMixed = run.mayBeMixed || !line.group.empty() || line.text.find("shard") != std::string::npos
-            || line.text.find("Shard") != std::string::npos;
+        run.mayBeMixed = run.mayBeMixed || !line.group.empty() || line.text.contains("shard")
+            || line.text.contains("Shard");
     }
     if (groups.size() + (hasOthers ? 1U : 0U) < 2) {
         if (!groups.empty() && run.name.empty() && std::ranges::any_of(run.lines, &Line::hasFixedWords))
@@ -277,7 +277,7 @@ void splitByTermZero(Run& run, std::vector<Run>& runs)
     std::vector<std::size_t> starts;
     std::optional<std::size_t> firstZero; // since the last line with a higher term
     Before before;
-    const bool hasTitle = std::ranges::count(run.lines, Meaning::RunStart, &Line::meaning) > 0;
+    const bool hasTitle = std::ranges::contains(run.lines, Meaning::RunStart, &Line::meaning);
     for (std::size_t i = 0; i < run.lines.size() && !hasTitle; ++i) {
         const Line& line = run.lines[i];
         if (line.isInTermZero) {

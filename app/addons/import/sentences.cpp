@@ -652,7 +652,7 @@ private:
                 std::max(line.mentionedTerm,
                          Term(static_cast<std::uint64_t>(std::max<std::int64_t>(each.at(slot), 0))));
         int next = sentence.node + 1;
-        while (std::count(sentence.allTerms.begin(), sentence.allTerms.end(), next) > 0)
+        while (std::ranges::contains(sentence.allTerms, next))
             ++next;
         if (next < std::ssize(each.numbers))
             line.mentionedNode = nodeNumbered(each.at(next));

@@ -62,7 +62,7 @@ Shape::Hint hintOfKey(std::string_view before)
     std::string key;
     for (; !before.empty()
          && (isLetter(before.back())
-             || std::string_view("_-.").find(before.back()) != std::string_view::npos);
+             || std::string_view("_-.").contains(before.back()));
          before.remove_suffix(1)) {
         if (isLetter(before.back()))
             key.insert(key.begin(), toAsciiLower(before.back()));
@@ -75,7 +75,7 @@ Shape::Hint hintOfKey(std::string_view before)
     constexpr std::array<std::string_view, 6> prepositions{" to ", " from ", " for ", " by ", "-> ", "<- "};
     constexpr std::array<std::string_view, 8> others{"candidate", "follower", "peer", "node",
                                                      "server",    "from",     "to",   "for"};
-    if ((isId && key.empty()) || std::ranges::count(writers, key) > 0)
+    if ((isId && key.empty()) || std::ranges::contains(writers, key))
         return std::ranges::any_of(prepositions, [before](auto word) { return before.ends_with(word); })
             ? Shape::Plain
             : Shape::Writer;
@@ -108,7 +108,7 @@ bool isCounted(std::string_view rest)
     drop(" ");
     constexpr std::array<std::string_view, 8> parties{"followers", "peers",   "nodes",  "servers",
                                                       "replicas",  "members", "voters", "candidates"};
-    if (std::ranges::count(parties, noun) > 0)
+    if (std::ranges::contains(parties, noun))
         return !rest.starts_with('=');
     // These are also labels and verbs: "to 2 entries: []" and "2 votes for 1".
     return (noun == "entries" || noun == "logs"
@@ -185,7 +185,7 @@ private:
         if (peek(0) == '[') {
             const std::size_t end =
                 skip(1, [](char c) { return isDigit(c) || c == ':' || (c >= 'a' && c <= 'f'); });
-            return peek(end) == ']' && rest.substr(0, end).find("::") != std::string_view::npos
+            return peek(end) == ']' && rest.substr(0, end).contains("::")
                 ? std::optional(end + 1)
                 : std::nullopt;
         }
@@ -259,7 +259,7 @@ private:
             return skip(8, isDigit);
         std::int64_t value = Shape::unusable;
         const bool isNegative =
-            behind(1) == '-' && std::string_view(" :=[({").find(behind(2)) != std::string_view::npos;
+            behind(1) == '-' && std::string_view(" :=[({").contains(behind(2));
         if (peek(size) == '.' && isDigit(peek(size + 1))) {
             size = skip(size, [](char c) { return isDigit(c) || c == '.'; });
         } else if (size <= 12 && !isNegative) {

@@ -38,7 +38,7 @@ std::optional<Clocked> clockFrom(const QString& host, QString json)
 std::optional<Clocked> clockIn(const Line& line)
 {
     static const auto form = expression(R"((?<!\S)(\S++) +(\{ ?"[^{}]*\})(.*))");
-    if (line.text.find(" {") == std::string::npos)
+    if (!line.text.contains(" {"))
         return std::nullopt;
     const auto found = form.match(QString::fromStdString(line.text));
     auto clocked = found.hasMatch() ? clockFrom(found.captured(1), found.captured(2)) : std::nullopt;
@@ -49,7 +49,7 @@ std::optional<Clocked> clockIn(const Line& line)
 
 bool isEventExpression(const Line& line)
 {
-    return line.text.find("(?<clock>") != std::string::npos;
+    return line.text.contains("(?<clock>");
 }
 
 // Text may end like a clock: set x {"x":1}.
@@ -190,7 +190,7 @@ private:
             return Error{files::ErrorText::tr(
                              "%1: the vector clock of “%2” does not increase by 1 with each of its events")
                              .arg(path, host.view())};
-        if (std::find(m_run.nodes.begin(), m_run.nodes.end(), host) == m_run.nodes.end())
+        if (!std::ranges::contains(m_run.nodes, host))
             m_run.nodes.push_back(host);
         return Ok{};
     }
@@ -270,7 +270,7 @@ Result<std::vector<Run>> readShiviz(const Lines& lines, Log& log)
     // People leave out the empty second line, so it is a delimiter only if it matches another line.
     if (first != lines.end() && first->source.line == 2 && isEventText(*first)) {
         const auto compiled = expressionOf(*first, log);
-        const bool isNamed = first->text.find("(?<trace>") != std::string::npos;
+        const bool isNamed = first->text.contains("(?<trace>");
         if (isNamed && !compiled)
             return compiled.error();
         const auto matches = [&](const Line& line) {

@@ -44,7 +44,7 @@ std::vector<Direction> directionsOf(const PaletteArguments& given)
 // Whether the fault singles out one of these nodes, or all of them together. A fault on all links does not.
 bool isAimedAt(const Fault& active, const NodeList& nodes)
 {
-    const auto isNamed = [&](const NodeId& node) { return std::ranges::count(nodes, node) > 0; };
+    const auto isNamed = [&](const NodeId& node) { return std::ranges::contains(nodes, node); };
     const auto isWithin = [&](const NodeList& list) {
         return !list.empty() && std::ranges::all_of(list, isNamed);
     };
@@ -65,7 +65,7 @@ bool isAimedAt(const Fault& active, const NodeList& nodes)
 bool runsAlong(const Fault& active, const Direction& link)
 {
     const auto isWithin = [](const NodeList& own, const NodeList& named) {
-        const auto isNamed = [&named](const NodeId& node) { return std::ranges::count(named, node) > 0; };
+        const auto isNamed = [&named](const NodeId& node) { return std::ranges::contains(named, node); };
         return named.empty() || (!own.empty() && std::ranges::all_of(own, isNamed));
     };
     return visitSealed(
@@ -247,7 +247,7 @@ void addLinkFault(const PaletteSection& section, ui::Session& session, const Ver
 Result<Commands> restoringLinks(const ClusterState& state, const PaletteArguments& given)
 {
     const auto covers = [](const NodeList& end, const NodeId& node) {
-        return end.empty() || std::find(end.begin(), end.end(), node) != end.end();
+        return end.empty() || std::ranges::contains(end, node);
     };
     const std::vector<Direction> directions = directionsOf(given);
     Commands commands;
@@ -288,7 +288,7 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
                 std::ranges::copy(nodesMeantBy(name, session), std::back_inserter(named));
             NodeList rest;
             for (const raft::trace::NodeState& node : session.state().nodes) {
-                if (std::find(named.begin(), named.end(), node.id) == named.end())
+                if (!std::ranges::contains(named, node.id))
                     rest.push_back(node.id);
             }
             if (!rest.empty())

@@ -31,7 +31,7 @@ bool hasRuleEverywhere(const ClusterState& state, const PaletteArguments& given,
 {
     const std::vector<NodeId> named = nodesNamed(given.nodes());
     return std::all_of(state.nodes.begin(), state.nodes.end(), [&](const raft::trace::NodeState& node) {
-        const bool isMeant = named.empty() || std::find(named.begin(), named.end(), node.id) != named.end();
+        const bool isMeant = named.empty() || std::ranges::contains(named, node.id);
         return !isMeant || state.rulesOf(node.id).isOn(rule) == on;
     });
 }

@@ -209,7 +209,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
         std::vector<PaletteCommand>& known = lessons[languages.preference()];
         if (known.empty())
             known = lessonCommands(controller);
-        catalog.commands.insert(catalog.commands.end(), known.begin(), known.end());
+        catalog.commands.append_range(known);
         addVocabulary(catalog);
     });
 }

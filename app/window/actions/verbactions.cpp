@@ -106,9 +106,8 @@ std::optional<QString> obstacleToCommand(const ui::Session& session, const Comma
     if (!std::holds_alternative<Inflict>(given) || state.faults.empty())
         return std::nullopt;
     const auto isActive = [&](const Command& each) {
-        return std::ranges::count(state.faults, std::get<Inflict>(each).fault,
-                                  &raft::trace::ActiveFault::fault)
-            > 0;
+        return std::ranges::contains(state.faults, std::get<Inflict>(each).fault,
+                                  &raft::trace::ActiveFault::fault);
     };
     const auto resolved = withNodesChosen(given, raft::cluster::selectorContextOf(state));
     return resolved && std::ranges::all_of(*resolved, isActive)

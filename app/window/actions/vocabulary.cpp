@@ -234,7 +234,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
 auto allPhrases()
 {
     std::vector<std::pair<std::string, const char*>> all(std::begin(phrasesById), std::end(phrasesById));
-    all.insert(all.end(), extensions().phrases.begin(), extensions().phrases.end());
+    all.append_range(extensions().phrases);
     for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
         if (verb.synonyms)
             all.emplace_back(placeOf(verb).id, verb.synonyms);

@@ -224,7 +224,7 @@ bool Undo::removesBranch() const
         return isFirstAction;
     });
     return isFirstAction && shown.parent != m_context.comparison.other()
-        && std::ranges::count(tree.all(), shown.id, &ui::branches::Branch::parent) == 0;
+        && !std::ranges::contains(tree.all(), shown.id, &ui::branches::Branch::parent);
 }
 
 std::vector<Undo::Side> Undo::sidesToRewind() const

@@ -131,7 +131,7 @@ DefaultLayout::Place DefaultLayout::placeOf(const PanelSpec& panel, const Shape&
     if (shape.workspace == Workspace::Analyze && (place == Place::UpperRight || place == Place::RightOrLeft))
         place = Place::Left;
     // In Faults, the controls stand above their costs, so that one wide column leaves the rest to the picture.
-    const bool isControl = place == Place::Left && std::ranges::count(panel.shownIn, Workspace::Faults) > 0;
+    const bool isControl = place == Place::Left && std::ranges::contains(panel.shownIn, Workspace::Faults);
     if (shape.workspace == Workspace::Faults && isControl && !shape.isLow && !shape.isEarlier)
         place = Place::UpperRight;
     if (shape.hasTask && place == Place::RightOrLeft)
@@ -195,7 +195,7 @@ void DefaultLayout::apply(Workspace workspace, const QStringList& extras)
     const Shape shape = shapeFor(workspace);
     place(shape);
     for (const Panels::Panel& panel : m_context.panels.all()) {
-        if (std::ranges::count(panel.spec.shownIn, workspace) > 0
+        if (std::ranges::contains(panel.spec.shownIn, workspace)
             || extras.contains(panel.dock->objectName()))
             panel.dock->show();
     }

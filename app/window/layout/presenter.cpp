@@ -257,7 +257,7 @@ void Presenter::perform(Deed deed)
 void Presenter::endInnermost()
 {
     ui::Session& session = m_context.session;
-    const auto isOpenedByHand = [this](QDockWidget* dock) { return !dock->isHidden() && std::ranges::count(m_parts.stays, dock) == 0; };
+    const auto isOpenedByHand = [this](QDockWidget* dock) { return !dock->isHidden() && !std::ranges::contains(m_parts.stays, dock); };
     if (m_ink->tool() != Ink::Tool::None || m_ink->hasStrokes()) {
         m_ink->putAway();
     } else if (std::ranges::any_of(m_window.findChildren<QDockWidget*>(Qt::FindDirectChildrenOnly), isOpenedByHand)) {

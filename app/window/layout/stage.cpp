@@ -197,7 +197,7 @@ QString Stage::actionOf(View view)
 Stage::View Stage::ofFormerPanels(const std::vector<std::string>& panels)
 {
     for (const View view : {View::Messages, View::Charts}) {
-        if (std::ranges::count(panels, stageViews.at(std::to_underlying(view)).panel) > 0)
+        if (std::ranges::contains(panels, stageViews.at(std::to_underlying(view)).panel))
             return view;
     }
     return View::Cluster;

@@ -81,7 +81,7 @@ ViewpointController::ViewpointController(const WindowContext& context, QObject* 
         // These show the node alone, or only what the user sets. Any other panel is covered.
         constexpr std::array<std::string_view, 8> open{"logs", "votes",  "legend", "task",
                                                        "time", "faults", "rules",  "tuning"};
-        const bool staysOpen = std::ranges::count(open, panel.spec.id) > 0;
+        const bool staysOpen = std::ranges::contains(open, panel.spec.id);
         if (QWidget* covered = staysOpen ? panel.spec.footer : panel.dock->widget())
             new ViewpointCover(session, *covered);
     }

@@ -439,7 +439,7 @@ void Workspaces::addNewerPanel(const Layout& layout, const char* id, const char*
     if (layout.state.contains(name) || front->isFloating())
         return;
     const auto panel = std::ranges::find(m_context.panels.all(), dock, &Panels::Panel::dock);
-    const bool isShown = std::ranges::count(panel->spec.shownIn, shownWorkspace()) > 0 && !front->isHidden();
+    const bool isShown = std::ranges::contains(panel->spec.shownIn, shownWorkspace()) && !front->isHidden();
     m_window.tabifyDockWidget(front, dock);
     dock->setVisible(isShown);
 }

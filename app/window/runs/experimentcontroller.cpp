@@ -269,7 +269,7 @@ void ExperimentController::returnToOwnRun()
     }
     const ui::branches::Branch* shown = visit ? keeper.branches().find(visit->place.branch) : nullptr;
     if (visit && shown != nullptr && shown->trace == visit->place.trace.lock()
-        && std::ranges::count(keeper.branches().all(), shown->id, &ui::branches::Branch::parent) == 0)
+        && !std::ranges::contains(keeper.branches().all(), shown->id, &ui::branches::Branch::parent))
         keeper.withoutEdits([&keeper, id = shown->id] { keeper.removeBranch(id); });
 }
 

@@ -40,7 +40,7 @@ bool looksLikeRecording(const QFileInfo& file)
     std::string_view line;
     constexpr int firstLines = 10; // Comments may precede the header.
     for (int i = 0; reader && i < firstLines && (*reader)->next(line) == LineReader::Next::Line; ++i) {
-        if (line.find("\"raftlog\":") != std::string_view::npos)
+        if (line.contains("\"raftlog\":"))
             return true;
     }
     return false;

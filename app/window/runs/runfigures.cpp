@@ -30,8 +30,8 @@ QString ruleChangesOf(const ClusterState& state)
 {
     std::vector<std::string> off = ui::rulesets::neededRulesOff(state);
     for (const raft::RuleInfo& info : raft::allRules()) {
-        const bool wasOff = std::ranges::count(state.rulesEverOff, info.name) > 0;
-        if (wasOff && ui::rulesets::isNeeded(info.rule) && std::ranges::count(off, info.name) == 0)
+        const bool wasOff = std::ranges::contains(state.rulesEverOff, info.name);
+        if (wasOff && ui::rulesets::isNeeded(info.rule) && !std::ranges::contains(off, info.name))
             off.emplace_back(info.name);
     }
     QStringList parts = ui::rulesets::badges(state);

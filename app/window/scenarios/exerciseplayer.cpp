@@ -265,7 +265,7 @@ void ExercisePlayer::followBranches()
 {
     const ui::branches::BranchTree& tree = m_context.keeper.branches();
     const auto isAttempt = [this](ui::branches::BranchId id) {
-        return std::ranges::count(m_attempts, id) > 0;
+        return std::ranges::contains(m_attempts, id);
     };
     std::erase_if(m_attempts, [&tree](ui::branches::BranchId id) { return tree.find(id) == nullptr; });
     for (const ui::branches::Branch& branch : tree.all()) {

@@ -89,7 +89,7 @@ ui::scenarios::Score scoreOf(const Scenario& lesson, std::string_view variant, S
         ++topic->asked;
         topic->right += isRight ? 1 : 0;
         const TopicScore::Review review{taught.lesson, taught.title};
-        if (!isRight && !review.lesson.isEmpty() && std::ranges::count(topic->reviews, review) == 0)
+        if (!isRight && !review.lesson.isEmpty() && !std::ranges::contains(topic->reviews, review))
             topic->reviews.push_back(review);
     }
     return score;

@@ -47,7 +47,7 @@ WantedLayout layoutOf(const raft::scenario::Scenario& lesson, WantedLayout::Time
     for (const std::string& id : lesson.panels.value_or(std::vector<std::string>{"logs"}))
         panels << QString::fromStdString(id);
     auto shows = lesson.steps | std::views::filter([](const auto& step) { return step.show.has_value(); });
-    const auto hasLogs = [](const auto& step) { return std::ranges::count(*step.show, "logs") > 0; };
+    const auto hasLogs = [](const auto& step) { return std::ranges::contains(*step.show, "logs"); };
     if (panels.contains(u"votes") && !panels.contains(u"logs")
         && (shows.empty() || std::ranges::any_of(shows, hasLogs)))
         panels << QStringLiteral("logs");

@@ -597,7 +597,7 @@ void LessonController::arrangePresenter()
                                                       : isSideView ? QStringLiteral("logs")
                                                                    : id);
         if (dock != nullptr && (!isSideView || showsVotes || !m_logs.isEmpty())
-            && std::ranges::count(wanted, dock) == 0)
+            && !std::ranges::contains(wanted, dock))
             wanted.push_back(dock);
     }
     m_presenter->setPanels(wanted);

@@ -149,7 +149,7 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
     original->dropPlan();
     raft::cluster::LabOptions options = original->options();
     options.schedule = original->schedule();
-    options.schedule.insert(options.schedule.end(), failedSolution.begin(), failedSolution.end());
+    options.schedule.append_range(failedSolution);
     for (Planned& planned : options.schedule)
         planned.byHand = true;
     auto lab = std::make_unique<raft::cluster::Lab>(options, monitors());

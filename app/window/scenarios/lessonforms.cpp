@@ -160,7 +160,7 @@ public:
         m_question.keys.resize(count);
         m_question.targets.resize(count);
         for (const AnswerTarget& target : m_question.targets) {
-            if (std::ranges::count(m_targets, target) == 0)
+            if (!std::ranges::contains(m_targets, target))
                 m_targets.push_back(target);
         }
         m_isMultiple->setChecked(m_question.isMultiple);
@@ -384,7 +384,7 @@ bool LessonForms::editDetails(const WindowContext& context, raft::scenario::Scen
         addChoice(panels,
                   dock != nullptr ? dock->windowTitle()
                                   : context.actions.title(Stage::actionOf(Stage::ofFormerPanels({id}))),
-                  id, lesson.panels ? std::ranges::count(*lesson.panels, id) > 0 : id == "logs");
+                  id, lesson.panels ? std::ranges::contains(*lesson.panels, id) : id == "logs");
     }
     if (!form.ask([title] { return typedIn(title).empty() ? tr("Enter a title.") : QString(); }))
         return false;
@@ -413,7 +413,7 @@ bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercis
     for (const raft::cluster::Verb& verb : raft::cluster::verbs()) {
         if (const std::string kind = raft::scenario::moveKind(verb.blank()); kind == verb.name)
             addChoice(allowed, verb.title(), kind,
-                      std::ranges::count(exercise.allow, kind, raft::scenario::moveKindNamed) > 0);
+                      std::ranges::contains(exercise.allow, kind, raft::scenario::moveKindNamed));
     }
     QSpinBox* moves = form.add(tr("Budget of moves"), new QSpinBox);
     moves->setRange(0, static_cast<int>(raft::scenario::mostMoves));

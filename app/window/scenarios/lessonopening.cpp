@@ -52,7 +52,7 @@ std::vector<std::string> variantsInTurn(const raft::scenario::Scenario& lesson,
         return lesson.offeredVariants();
     std::vector<std::string> names{std::string(raft::scenario::standard)};
     if (stop != nullptr)
-        names.insert(names.end(), stop->variants.begin(), stop->variants.end());
+        names.append_range(stop->variants);
     return names;
 }
 
@@ -312,7 +312,7 @@ void LessonController::continueCourse(bool isOffPath)
     m_syllabus->begin(place);
     if (place.caption >= 0 && lesson->isPractice)
         *lesson = raft::scenario::drawPractice(*lesson, place.seed);
-    if (place.caption < 0 || std::ranges::count(lesson->variantNames(), place.variant.toStdString()) == 0) {
+    if (place.caption < 0 || !std::ranges::contains(lesson->variantNames(), place.variant.toStdString())) {
         play(freshly(*lesson), {}, entryInto(*lesson, isPresenting()));
         return;
     }

@@ -131,7 +131,7 @@ private:
             m_captions.emplace_back();
         }
         std::vector<raft::NodeId>& nodes = m_overwrite->nodes;
-        if (std::ranges::count(nodes, event.node) == 0)
+        if (!std::ranges::contains(nodes, event.node))
             nodes.insert(std::ranges::upper_bound(nodes, event.node), event.node);
         m_captions.back() = {event.n, event.n,
                              CaptionTr::tr("The leader of term %1 overwrites the log of %2 from index %3 on.")

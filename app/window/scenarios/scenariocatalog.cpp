@@ -219,7 +219,7 @@ void tellExpectations(const std::vector<Expectation>& expectations, const Scenar
             continue;
         const std::vector<Failure>& failures = player.report().failures;
         const auto failed = std::find_if(failures.begin(), failures.end(), [&each](const Failure& failure) {
-            return failure.line == each.that.line && !failure.actual.empty() && failure.message.find(each.that.json) != std::string::npos;
+            return failure.line == each.that.line && !failure.actual.empty() && failure.message.contains(each.that.json);
         });
         // A check without words of its own is the author's, and concerns the reader only if it fails.
         if (!each.say.empty() || failed != failures.end())
@@ -364,7 +364,7 @@ told::Story storyOf(const ScenarioPlayer& player)
         story.captions.push_back({report.events, report.end, {}, {}, std::nullopt, {}, true});
     told::Caption& last = story.captions.back();
     last.isEnd = true;
-    last.expected.insert(last.expected.end(), atTheEnd.begin(), atTheEnd.end());
+    last.expected.append_range(atTheEnd);
     story.moral = scenario.stepThatPlays(player.variant()) ? QString() : words(texts, scenario.moral);
     story.passed = report.passed();
     for (const Failure& failure : report.failures)

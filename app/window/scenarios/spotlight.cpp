@@ -204,7 +204,7 @@ void Spotlight::edit(Picture& picture) const
         picture.client = {};
     }
     for (NodeShape& node : picture.nodes) {
-        node.isPointedOut = std::ranges::count(highlight, node.id) > 0;
+        node.isPointedOut = std::ranges::contains(highlight, node.id);
         if (node.id == marked) // The mark takes the place of its ring.
             node.timerLeft.reset();
     }

@@ -17,7 +17,7 @@ std::size_t contactsNeeded(std::size_t openAppends)
 
 bool isOff(const trace::Header& header, Rule rule)
 {
-    return std::ranges::count(header.rulesOff, toString(rule)) > 0;
+    return std::ranges::contains(header.rulesOff, toString(rule));
 }
 
 } // namespace

@@ -104,7 +104,7 @@ std::optional<Assumptions::Broken> Assumptions::excuse(Property property, std::s
         return !breaking.ofClocks || (restsOnClocks(property) && !isOver);
     };
     const auto struckThem = [&](const Breaking& breaking) {
-        return breaking.target && std::find(nodes.begin(), nodes.end(), *breaking.target) != nodes.end() && excuses(breaking);
+        return breaking.target && std::ranges::contains(nodes, *breaking.target) && excuses(breaking);
     };
     auto found = std::find_if(m_breaking.rbegin(), m_breaking.rend(), struckThem);
     if (found == m_breaking.rend())

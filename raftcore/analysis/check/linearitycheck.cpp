@@ -260,7 +260,7 @@ void LinearityCheck::told(RequestBook::Handle handle, std::string_view text, boo
         return;
     const std::optional<std::string> result = resultOf(m_keys[handle >> keyShift], *record);
     record->result = std::string();
-    if (!result || (isOfBatch ? text.find(*result) != std::string_view::npos : text == *result))
+    if (!result || (isOfBatch ? text.contains(*result) : text == *result))
         return;
     reportResult(m_event->node, record->called, record->serial, record->index, text.size());
 }

@@ -141,7 +141,7 @@ bool LivenessMonitor::isPossible() const
 bool LivenessMonitor::isMember(const NodeId& id) const
 {
     const Configuration* configuration = newestConfiguration();
-    const auto isIn = [&](const std::vector<NodeId>& ids) { return std::find(ids.begin(), ids.end(), id) != ids.end(); };
+    const auto isIn = [&](const std::vector<NodeId>& ids) { return std::ranges::contains(ids, id); };
     return configuration != nullptr
         && (isIn(configuration->voters) || isIn(configuration->outgoing) || isIn(configuration->learners));
 }

@@ -14,7 +14,7 @@ using Half = std::vector<NodeIndex>;
 // Whether a majority of `a` and a majority of `b` have a node in common, whichever they are.
 bool mustMeet(const Half& a, const Half& b)
 {
-    const auto isShared = [&](NodeIndex id) { return std::find(b.begin(), b.end(), id) != b.end(); };
+    const auto isShared = [&](NodeIndex id) { return std::ranges::contains(b, id); };
     const auto shared = static_cast<std::size_t>(std::count_if(a.begin(), a.end(), isShared));
     const std::size_t all = a.size() + b.size() - shared;
     return a.size() / 2 + 1 + b.size() / 2 + 1 > all;

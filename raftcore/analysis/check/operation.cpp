@@ -34,7 +34,7 @@ std::optional<Operation> operationOf(std::string_view command)
 {
     Operation operation;
     const std::string_view word = takeWord(command);
-    const bool hasMore = command.find(' ') != std::string_view::npos;
+    const bool hasMore = command.contains(' ');
     const std::string_view key = takeWord(command);
     if (key.empty())
         return std::nullopt;
@@ -45,7 +45,7 @@ std::optional<Operation> operationOf(std::string_view command)
     } else if (word == "set" && hasMore) {
         operation.kind = Operation::Kind::Set;
         operation.value = command;
-    } else if (word == "cas" && command.find(' ') != std::string_view::npos) {
+    } else if (word == "cas" && command.contains(' ')) {
         operation.kind = Operation::Kind::CompareAndSet;
         operation.expected = takeWord(command);
         operation.value = command;

@@ -23,7 +23,7 @@ std::string_view wordOf(std::string_view command)
 bool leavesTheWorldAlone(std::string_view word)
 {
     constexpr std::array<std::string_view, 8> words{"append", "range", "stream", "read", "client", "retry", "give-up", "note"};
-    return std::find(words.begin(), words.end(), word) != words.end();
+    return std::ranges::contains(words, word);
 }
 
 } // namespace

@@ -89,7 +89,7 @@ std::vector<PeriodFault> Actions::activeFaults() const
         });
         if (alike == active.end())
             active.push_back({action, {what}, every, isArmed});
-        else if (std::ranges::count(alike->faults, what) == 0)
+        else if (!std::ranges::contains(alike->faults, what))
             alike->faults.push_back(what);
     };
     for (const auto& [id, repetition] : m_repeating) {
@@ -255,7 +255,7 @@ void Actions::begin(const FaultBegan& began, const Event& event)
     const bool followsRole =
         repeats && m_given.fault && targetOf(*m_given.fault).value_or(NodeId("leader")) == NodeId("leader");
     const Fault& asked = followsRole ? m_given.fault.value_or(began.fault) : began.fault;
-    if (!earlier && std::ranges::count(action.faults, asked) == 0)
+    if (!earlier && !std::ranges::contains(action.faults, asked))
         action.faults.push_back(asked);
     if (repeats
         && m_repeating.try_emplace(began.repeat->id, Repetition{origin, {}, began.repeat->every}).second)

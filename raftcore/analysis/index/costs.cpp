@@ -119,7 +119,7 @@ std::uint64_t RequestTally::caughtAt(Time until, Time now) const
 std::vector<BadStreak> RequestTally::badStreaks(const Timeline& timeline, Time now) const
 {
     std::vector<Time> times = m_failed;
-    times.insert(times.end(), m_late.begin(), m_late.end());
+    times.append_range(m_late);
     const std::optional<Duration> usual = usualWayAt(timeline, now);
     for (const auto& [sent, due] : m_waiting) {
         if (now - sent > std::max(usual.value_or(due - sent), timeline.electionTimeout()))

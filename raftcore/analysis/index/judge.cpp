@@ -150,7 +150,7 @@ Judge Judge::among(std::vector<NodeId> nodes) const
 {
     Judge fewer = *this;
     fewer.m_nodes = [all = m_nodes, nodes = std::move(nodes)](const NodeId& id) {
-        return std::ranges::count(nodes, id) > 0 ? all(id) : Node();
+        return std::ranges::contains(nodes, id) ? all(id) : Node();
     };
     return fewer;
 }
@@ -189,7 +189,7 @@ NodeObstacle Judge::hears(const NodeId& node, const NodeState& leader) const
         return own;
     const Configuration& members = leader.configuration;
     const bool isAddressed = members.voters.empty() || members.isMember(node)
-        || std::ranges::count(leader.progress, node, &ProgressView::peer) > 0;
+        || std::ranges::contains(leader.progress, node, &ProgressView::peer);
     return worstOf({obstacleIf(leader.paused, leader.id, Obstacle::Paused),
                     obstacleIf(!isAddressed, node, Obstacle::NotMember),
                     exchange(leader.id, node, MessageKind::Heartbeat, std::nullopt),
@@ -424,14 +424,14 @@ Ruling::Verdict Judge::survivesLossOf(const std::vector<NodeId>& lost, const Clu
 {
     std::vector<NodeId> left;
     for (const NodeState& node : state.nodes) {
-        if (node.up && std::ranges::count(lost, node.id) == 0)
+        if (node.up && !std::ranges::contains(lost, node.id))
             left.push_back(node.id);
     }
     const Judge rest = among(left);
     Ruling::Verdict best = Ruling::No;
     for (const NodeId& id : left)
         best = std::min(best, rest.canCommit(*state.node(id)).verdict);
-    const auto isLeft = [&](const NodeId& id) { return std::ranges::count(left, id) > 0; };
+    const auto isLeft = [&](const NodeId& id) { return std::ranges::contains(left, id); };
     for (const NodeId& id : left) {
         const NodeState& node = *state.node(id);
         if (best == Ruling::Yes || !count(id, node.configuration, isLeft).isEnough())

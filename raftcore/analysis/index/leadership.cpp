@@ -114,7 +114,7 @@ std::optional<Duration> Leadership::observe(const trace::Event& event, std::size
         if (election.event == 0)
             election.event = event.n;
         // Another program's trace need not show a candidate's own vote.
-        if (std::ranges::count(election.ballots, event.node, &Ballot::voter) == 0)
+        if (!std::ranges::contains(election.ballots, event.node, &Ballot::voter))
             election.ballots.push_back({event.node, event.node, true, event.n});
     } else if (role && role->to == Role::Leader) {
         m_claimants[event.node] = m_reigns.size();

@@ -217,14 +217,14 @@ LinkEffect LinkFaults::effectOn(const NodeId& from, const NodeId& to) const
     for (int kind = 0; kind <= static_cast<int>(MessageKind::PreVoteRejected); ++kind) {
         LinkEffect effect =
             sumOfFaults(m_faults, {from, to, static_cast<MessageKind>(kind), m_now}, m_parties);
-        causes.insert(causes.end(), effect.causes.begin(), effect.causes.end());
+        causes.append_range(effect.causes);
         isTargeted = isTargeted || effect.isTargeted;
         if (!best || std::pair(effect.state, -effect.arriving) < std::pair(best->state, -best->arriving))
             best = std::move(effect);
     }
     best->causes = m_faults;
     std::erase_if(best->causes,
-                  [&causes](const Fault* what) { return std::ranges::count(causes, what) == 0; });
+                  [&causes](const Fault* what) { return !std::ranges::contains(causes, what); });
     best->isTargeted = isTargeted;
     if (!causes.empty())
         best->state = std::max(best->state, LinkState::Degraded);

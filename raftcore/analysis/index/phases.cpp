@@ -11,7 +11,7 @@ namespace {
 Wait continued(const Wait& earlier, Wait later)
 {
     const auto add = [](std::vector<NodeId>& all, const std::vector<NodeId>& more) {
-        all.insert(all.end(), more.begin(), more.end());
+        all.append_range(more);
         std::ranges::sort(all);
         all.erase(std::unique(all.begin(), all.end()), all.end());
     };

@@ -13,7 +13,7 @@ namespace {
 
 bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
 {
-    return std::ranges::find(nodes, node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 std::optional<How> resignationFor(const Why& reason)
@@ -166,7 +166,7 @@ const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
     };
     const std::array kinds{&quorum.slowDisks, &quorum.slowLinks, &quorum.slowNodes};
     for (std::vector<NodeId>* slow : kinds) {
-        all.insert(all.end(), slow->begin(), slow->end());
+        all.append_range(*slow);
         if (doesWithout(*slow))
             harmless.push_back(slow);
     }

@@ -13,7 +13,7 @@ using raft::trace::NodeState;
 
 bool Focus::has(const raft::NodeId& node) const
 {
-    return std::ranges::find(nodes, node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 bool Focus::covers(const raft::NodeId& one, const raft::NodeId& other) const

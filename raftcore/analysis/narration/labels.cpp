@@ -96,7 +96,7 @@ public:
     bool areCommittedBy(const Event& event)
     {
         if (const auto* request = std::get_if<Requested>(&event.body); request && request->client == "you") {
-            m_requested.insert(request->entries.begin(), request->entries.end());
+            m_requested.insert_range(request->entries);
         } else if (const auto* appended = std::get_if<raft::EntryAppended>(&event.body)) {
             note(appended->index, *appended->entry);
         } else if (const auto* commit = std::get_if<raft::CommitAdvanced>(&event.body)) {

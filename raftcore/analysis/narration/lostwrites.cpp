@@ -111,7 +111,7 @@ LostWrites::LostWrites(const ClusterState& state) : m_state(state)
 
 bool LostWrites::has(const ClientRequestView& write) const
 {
-    return std::ranges::count(m_writes, &write) > 0;
+    return std::ranges::contains(m_writes, &write);
 }
 
 const ClientRequestView* LostWrites::missedBy(const ClientRequestView& read) const

@@ -20,7 +20,7 @@ struct NodeLabelTr {
 
 bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
 {
-    return std::ranges::find(nodes, node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 // The words stand beside the voter, so they name the candidate wherever they are about it.

@@ -94,7 +94,7 @@ CommitCount countOf(Index index, const NodeState& leader, const ClusterState& st
     }
     const auto [copies, all, needed, half] =
         judge.count(leader.id, leader.configuration,
-                    [&](const raft::NodeId& voter) { return std::ranges::count(count.holders, voter) > 0; });
+                    [&](const raft::NodeId& voter) { return std::ranges::contains(count.holders, voter); });
     const Text counted =
         ReplicationTr::tr("%1 counts %n copies of entry %2", nullptr, static_cast<int>(copies))
             .arg(text::of(leader.id), text::of(index));

@@ -178,7 +178,7 @@ Text titles(const std::vector<std::string>& names)
 
 bool isAnyOfSafety(const std::vector<std::string>& names)
 {
-    return std::ranges::any_of(raft::allRulesAndChanges(), [&](const raft::RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(names, info.name) > 0; });
+    return std::ranges::any_of(raft::allRulesAndChanges(), [&](const raft::RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::contains(names, info.name); });
 }
 
 raft::Citation firstCitation(Rule rule)

@@ -56,7 +56,7 @@ const raft::trace::Violated* violationIn(const ClusterState& state)
     for (const raft::trace::Violated& each : state.violations) {
         if (each.assumption)
             continue;
-        if (std::ranges::count(ofFigure3, each.property) > 0)
+        if (std::ranges::contains(ofFigure3, each.property))
             return &each;
         first = first != nullptr ? first : &each;
     }

@@ -115,7 +115,7 @@ private:
             for (auto& [nodes, standing] : m_scene.sides) {
                 if (standing.hasMajority != hasMajority)
                     continue;
-                if (std::ranges::count(said, standing.label) == 0
+                if (!std::ranges::contains(said, standing.label)
                     && take(hasMajority ? limit : maxCardLabels))
                     said.push_back(standing.label);
                 else
@@ -134,7 +134,7 @@ private:
                 continue;
             if (arrow.denial != raft::trace::Denial::AlreadyVoted) {
                 if (m_focus.has(arrow.candidate) && !m_viewing.isAsking
-                    && std::ranges::count(nodes, arrow.voter) == 0)
+                    && !std::ranges::contains(nodes, arrow.voter))
                     nodes.push_back(arrow.voter);
             } else if (m_focus.source == Focus::Source::Usual && m_focus.has(arrow.voter)) {
                 std::erase(nodes, arrow.voter);
@@ -190,7 +190,7 @@ private:
             return node != nullptr && node->up && node->role == raft::Role::Leader ? node : nullptr;
         };
         std::vector<raft::NodeId> asked{m_focus.from, m_focus.to};
-        asked.insert(asked.end(), m_focus.nodes.begin(), m_focus.nodes.end());
+        asked.append_range(m_focus.nodes);
         for (const raft::NodeId& id : m_focus.nodes) {
             if (const NodeState* node = m_state.node(id); node != nullptr && node->leader)
                 asked.push_back(*node->leader);

@@ -53,7 +53,7 @@ Text settingsText(const RaftTuning& tuning, const std::vector<std::string>& fiel
     const auto isWanted = [&](const auto& field) {
         const bool isTimer = std::is_same_v<decltype(field.member), raft::Duration RaftTuning::*>;
         return fields.empty() ? isTimer || tuning.*field.member != usual.*field.member
-                              : std::ranges::count(fields, field.name) > 0;
+                              : std::ranges::contains(fields, field.name);
     };
     TextList parts;
     for (const NamedSetting& setting : namedSettings(tuning, isWanted))

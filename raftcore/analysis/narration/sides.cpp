@@ -33,7 +33,7 @@ std::vector<Side> splitBy(const std::vector<Side>& sides, const fault::Partition
     for (const Side& side : sides) {
         for (const std::vector<NodeId>& group : partition.groups)
             std::ranges::copy_if(side, std::back_inserter(parts.emplace_back()), [&](std::size_t i) {
-                return std::ranges::count(group, state.nodes[i].id) > 0;
+                return std::ranges::contains(group, state.nodes[i].id);
             });
         for (const std::size_t i : side)
             parts.push_back({i});
@@ -96,7 +96,7 @@ std::vector<Side> untangled(std::vector<Side> sides, std::size_t nodes)
             std::set<std::size_t> united;
             for (const Side& side : all) {
                 if (isAt(side))
-                    united.insert(side.begin(), side.end());
+                    united.insert_range(side);
             }
             return Side(united.begin(), united.end());
         };
@@ -133,7 +133,7 @@ Head headOf(Side side, const ClusterState& state, const raft::index::Judge& ofAl
     for (const std::size_t i : side)
         ids.push_back(state.nodes[i].id);
     const raft::index::Judge judge = ofAll.among(ids);
-    const auto isHere = [&ids](const NodeId& id) { return std::ranges::count(ids, id) > 0; };
+    const auto isHere = [&ids](const NodeId& id) { return std::ranges::contains(ids, id); };
     for (const std::size_t i : side) {
         const NodeState& node = state.nodes[i];
         const Configuration& members = node.configurationOr(*state.members());

@@ -220,7 +220,7 @@ private:
         const auto replacedFrom = [&](Index index, const Terms& rest) {
             Terms log = before;
             log.resize(std::min(log.size(), static_cast<std::size_t>(index.value() - first.value())));
-            log.insert(log.end(), rest.begin(), rest.end());
+            log.append_range(rest);
             return log;
         };
         Terms appended;

@@ -318,7 +318,7 @@ private:
     void addElection()
     {
         for (const TermChanged* term : all<TermChanged>()) {
-            if (std::ranges::count(all<RoleChanged>(), Role::Candidate, &RoleChanged::to) == 0)
+            if (!std::ranges::contains(all<RoleChanged>(), Role::Candidate, &RoleChanged::to))
                 m_clauses.push_back(tr("moves to term %1").arg(text::of(term->to)));
         }
         // The checks give the reasons, so these are told as if they had none.
@@ -439,7 +439,7 @@ private:
     void addResendReasons()
     {
         const auto add = [this](const Text& reason) {
-            if (std::ranges::count(m_reasons, reason) == 0)
+            if (!std::ranges::contains(m_reasons, reason))
                 m_reasons.push_back(reason);
         };
         const bool isAsked = m_input.msg && asksForResend(*m_input.msg);
@@ -466,10 +466,10 @@ private:
             return false;
         // A follower asks for it with the number 0. A new leader needs no reminder of its own client.
         const auto isAsked = [](const FollowerReply auto& reply) {
-            return std::ranges::count(reply.awaited, 0U) > 0;
+            return std::ranges::contains(reply.awaited, 0U);
         };
         const auto hasClient = [this](const VoteAccepted& /*vote*/) {
-            return std::ranges::count(m_before.requests, m_node->id, &PendingRequest::node) > 0
+            return std::ranges::contains(m_before.requests, m_node->id, &PendingRequest::node)
                 && !m_node->configuration.isJoint();
         };
         return std::visit(Overloaded{isAsked, hasClient, [](const auto&) { return false; }}, *m_input.msg);

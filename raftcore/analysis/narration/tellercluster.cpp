@@ -330,10 +330,10 @@ std::vector<NodeId> violatorsOf(const Violated& violated)
 {
     constexpr std::string_view byFirstNode[] = {"second-vote", "promise-before-durable", "never-asked", "candidate-behind",
                                                 "accepted-before-durable", "match-beyond-log", "match-not-durable"};
-    const bool isOnlyFirst = std::ranges::count(byFirstNode, std::string_view(violated.why.code)) > 0;
+    const bool isOnlyFirst = std::ranges::contains(byFirstNode, std::string_view(violated.why.code));
     std::vector<NodeId> nodes;
     for (const NodeId& node : violated.nodes) {
-        if (nodes.empty() || (!isOnlyFirst && std::ranges::count(nodes, node) == 0))
+        if (nodes.empty() || (!isOnlyFirst && !std::ranges::contains(nodes, node)))
             nodes.push_back(node);
     }
     return nodes;

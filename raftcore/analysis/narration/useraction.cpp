@@ -73,7 +73,7 @@ Text wordsForEachNode(std::span<const RecordedCommand> commands)
     std::string pattern; // the command, with a placeholder for its node
     for (const RecordedCommand& given : commands) {
         const std::size_t at = given.json.find(key);
-        if (at == std::string::npos || std::ranges::count(verbs, given.field<std::string>("do")) == 0)
+        if (at == std::string::npos || !std::ranges::contains(verbs, given.field<std::string>("do")))
             return {};
         const std::size_t from = at + key.size(), length = given.json.find('"', from) - from;
         nodes.emplace_back(given.json.substr(from, length));
@@ -184,7 +184,7 @@ Text wordsOfRepetitions(const raft::trace::TraceStore& run, std::uint64_t comman
 {
     std::vector<RecordedCommand> commands = commandsOfActionAt(run, command);
     std::erase_if(commands, [repetitions](const RecordedCommand& given) {
-        return std::ranges::count(repetitions, given.repetition) == 0;
+        return !std::ranges::contains(repetitions, given.repetition);
     });
     return commands.empty() ? Text() : wordsOfAction(commands, &run);
 }

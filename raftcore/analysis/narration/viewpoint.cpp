@@ -45,7 +45,7 @@ NodeState withArrivedVotes(NodeState own)
 bool knowsOf(const NodeState& own, const raft::NodeId& other)
 {
     return own.configuration.isMember(other) || own.observed.peer(other) != nullptr
-        || std::ranges::count(own.progress, other, &raft::trace::ProgressView::peer) > 0;
+        || std::ranges::contains(own.progress, other, &raft::trace::ProgressView::peer);
 }
 
 NodeState hearsayOf(const raft::NodeId& id, const NodeState& own)

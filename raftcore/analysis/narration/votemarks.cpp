@@ -26,11 +26,11 @@ SeatRow rowOf(const NodeState& candidate, const std::vector<NodeId>& voters, con
 {
     // A node that is leaving is not among the voters, and so gets no seat.
     std::vector<VoteView> votes{{candidate.id, VoteStanding::Granted}};
-    votes.insert(votes.end(), candidate.votes.begin(), candidate.votes.end());
+    votes.append_range(candidate.votes);
     std::ranges::stable_sort(votes, {}, &VoteView::receivedBy);
     SeatRow row{.needed = raft::neededToWin(state.rulesOf(candidate.id))(voters.size())};
     for (const VoteView& vote : votes) {
-        if (vote.standing == VoteStanding::Granted && std::ranges::count(voters, vote.voter) > 0
+        if (vote.standing == VoteStanding::Granted && std::ranges::contains(voters, vote.voter)
             && row.taken.size() < row.needed)
             row.taken.push_back(vote.voter);
     }
@@ -71,7 +71,7 @@ std::optional<VoteArrow::Kind> kindOfOwnVote(const NodeState& voter, const Clust
         return candidate->disk.id != raft::trace::unknownDisk || candidate->currentTerm > voter.currentTerm
             ? VoteArrow::Kind::Wasted
             : VoteArrow::Kind::Cast; // The candidate's own log may be missing.
-    return std::ranges::count(candidate->votes, voter.id, &VoteView::voter) == 0
+    return !std::ranges::contains(candidate->votes, voter.id, &VoteView::voter)
         ? std::optional(VoteArrow::Kind::Cast)
         : std::nullopt;
 }

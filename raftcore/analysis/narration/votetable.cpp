@@ -62,7 +62,7 @@ struct PreVotes {
 
 bool isWon(const Round& round)
 {
-    return std::ranges::count(round, VoteFact::Kind::Won, &VoteFact::kind) > 0;
+    return std::ranges::contains(round, VoteFact::Kind::Won, &VoteFact::kind);
 }
 
 } // namespace
@@ -216,7 +216,7 @@ private:
         if (column.first != column.last && !cell.candidates.empty()) {
             const auto kind = cell.kind == VoteCell::Kind::Denied ? cell.kind : VoteCell::Kind::Voted;
             cell.candidates = candidatesIn(column, node, kind);
-            const bool wasCandidate = std::ranges::count(cell.candidates, node) > 0;
+            const bool wasCandidate = std::ranges::contains(cell.candidates, node);
             cell.kind = wasCandidate ? VoteCell::Kind::Itself : kind;
         }
         addWords(cell, node, record, column);

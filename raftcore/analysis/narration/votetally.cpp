@@ -127,7 +127,7 @@ void VoteTally::add(const VoteFact& fact, const NodeId& viewpoint)
         break;
     case Won:
     case Followed:
-        if (std::ranges::count(winners, fact.candidate) == 0) {
+        if (!std::ranges::contains(winners, fact.candidate)) {
             winners.push_back(fact.candidate);
             decidingEvent = fact.event;
         }
@@ -280,7 +280,7 @@ VoteCell cellOf(const NodeId& voter, const VoterRecord& record, bool isPre)
     else if (cell.candidates.size() > 1 && !isPre)
         cell.kind = Twice;
     else
-        cell.kind = std::ranges::count(cell.candidates, voter) > 0 ? Itself : Voted;
+        cell.kind = std::ranges::contains(cell.candidates, voter) ? Itself : Voted;
     if (cell.kind == Twice)
         cell.event = std::max(cell.event, record.violation);
     return cell;

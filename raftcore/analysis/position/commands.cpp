@@ -13,7 +13,7 @@ namespace {
 
 bool isAmong(char character, std::string_view characters)
 {
-    return characters.find(character) != std::string_view::npos;
+    return characters.contains(character);
 }
 
 std::string_view without(std::string_view text, std::string_view leading)

@@ -169,7 +169,7 @@ void Fates::findBounds()
     std::vector<std::set<EntryId>> possible(m_prospects.starts.front().size());
     std::set<EntryId> existing;
     for (const Logs& start : m_prospects.starts) {
-        existing.insert(start.begin(), start.end());
+        existing.insert_range(start);
         for (std::size_t i = 0; i < start.size(); ++i)
             possible[i].insert(start[i]);
     }

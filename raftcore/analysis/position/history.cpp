@@ -215,7 +215,7 @@ private:
         std::vector<std::uint64_t> tried;
         for (const std::size_t leader : leaders) {
             const std::uint64_t kind = kindOf(leader, term, after[leader]);
-            if (std::ranges::count(tried, kind) > 0)
+            if (std::ranges::contains(tried, kind))
                 continue;
             tried.push_back(kind);
             m_undone.push_back({term, leader, log, after});

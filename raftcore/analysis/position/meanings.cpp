@@ -172,7 +172,7 @@ private:
         const auto parts = {"index", "idx",  "term", "comm",  "appl", "next", "match",
                             "prev",  "last", "lead", "voted", "cmd",  "value"};
         return std::ranges::any_of(parts,
-                                   [&](const char* part) { return lower.find(part) != std::string::npos; });
+                                   [&](const char* part) { return lower.contains(part); });
     }
 
     // "S1-S3", "a-c" or "followers" must not pass for one node.

@@ -44,7 +44,7 @@ Result<Reading> readWithOrWithoutPairs(const Result<Tokens>& plain, const Result
     if (firstPair == paired->end())
         return asLogs;
     Result<Reading> asPairs = readWith(paired, Flip::None);
-    const bool hasOnlyPairs = std::ranges::count(*paired, TokenKind::Number, &Token::kind) == 0;
+    const bool hasOnlyPairs = !std::ranges::contains(*paired, TokenKind::Number, &Token::kind);
     if (!asLogs)
         return asPairs || hasOnlyPairs ? asPairs : asLogs;
     if (!asPairs) {

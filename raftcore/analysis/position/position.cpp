@@ -24,7 +24,7 @@ Terms differentTermsOf(const Position& position)
     for (const Node& node : position) {
         terms.insert(node.term.value_or(0));
         if (node.log)
-            terms.insert(node.log->begin(), node.log->end());
+            terms.insert_range(*node.log);
     }
     return {terms.upper_bound(0), terms.end()};
 }

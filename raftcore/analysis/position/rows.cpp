@@ -54,7 +54,7 @@ private:
     static bool isBlank(const Token& token) { return token.text.empty() || token.is(Comma); }
     static bool has(const Tokens& tokens, TokenKind kind)
     {
-        return std::ranges::count(tokens, kind, &Token::kind) > 0;
+        return std::ranges::contains(tokens, kind, &Token::kind);
     }
 
     // A dash at the start of a line, or after a name, is punctuation if a log follows it in the same cell.
@@ -102,7 +102,7 @@ private:
                 && std::ranges::any_of(line, &Token::isEntry);
             if (!isUnderLabel)
                 joined.emplace_back();
-            joined.back().insert(joined.back().end(), line.begin(), line.end());
+            joined.back().append_range(line);
         }
         if (joined.size() + 2 <= m_lines.size())
             m_lines = std::move(joined);

@@ -20,12 +20,12 @@ constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyz";
 
 bool isOneOf(char32_t character, std::u32string_view characters)
 {
-    return characters.find(character) != std::u32string_view::npos;
+    return characters.contains(character);
 }
 
 bool beginsWithDigit(std::string_view text)
 {
-    return !text.empty() && termDigits.find(text.front()) != std::string_view::npos;
+    return !text.empty() && termDigits.contains(text.front());
 }
 
 // A bar or a semicolon separates the cells of a table, or the logs of a single line.
@@ -42,7 +42,7 @@ bool separatesCells(char separator, std::string_view text)
 // "|---|:-:|", "=====" and the like.
 bool isRuleOfTable(std::string_view line)
 {
-    const auto has = [line](std::string_view part) { return line.find(part) != std::string_view::npos; };
+    const auto has = [line](std::string_view part) { return line.contains(part); };
     const bool isLong =
         has("---") || has("===") || has("|-|") || has("|--") || has("| --") || has(":-") || has("\u2500");
     while (isLong && !line.empty()) {
@@ -79,7 +79,7 @@ std::string_view takeItemNumber(std::string_view& text)
     const std::size_t next = text.find_first_not_of(" \t", end + 1);
     if (end == begin || next == std::string_view::npos || next == end + 1
         || (text[end] != '.' && text[end] != ')')
-        || std::string_view("\n\r/|;(").find(text[next]) != std::string_view::npos)
+        || std::string_view("\n\r/|;(").contains(text[next]))
         return {};
     return std::exchange(text, text.substr(next)).substr(begin, end - begin);
 }
@@ -303,7 +303,7 @@ bool Token::isAnyOf(std::initializer_list<std::string_view> words) const
 {
     std::string word = toAsciiLower(text);
     std::erase_if(word, [](char each) { return each == '-' || each == '_'; });
-    return kind == Kind::Word && std::ranges::count(words, word) > 0;
+    return kind == Kind::Word && std::ranges::contains(words, word);
 }
 
 bool Token::hasTermPrefix() const

@@ -205,7 +205,7 @@ private:
 bool hasLanes(const View& view, std::span<const raft::NodeId> hidden)
 {
     const auto isShown = [hidden](const raft::index::NodeLife& node) {
-        return std::ranges::count(hidden, node.id) == 0;
+        return !std::ranges::contains(hidden, node.id);
     };
     return view.horizon > 0 && view.horizon <= view.run.size()
         && std::ranges::any_of(view.run.timeline().nodes(), isShown);

@@ -79,7 +79,7 @@ Plotter::Plotter(const View& view, std::span<const NodeId> hidden, std::vector<E
         m_lanes.push_back({std::nullopt, measured(view, SequenceTr::tr("Client"), Type::Strong)});
     constexpr std::size_t maxNameChars = 14;
     for (const index::NodeLife& node : view.run.timeline().nodes()) {
-        const bool isShown = std::ranges::count(hidden, node.id) == 0;
+        const bool isShown = !std::ranges::contains(hidden, node.id);
         if (isShown) {
             m_lanes.push_back(
                 {m_laneOfRow.size(),

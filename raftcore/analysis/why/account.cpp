@@ -30,7 +30,7 @@ bool isAnsweredByEvents(Ask ask)
 {
     constexpr std::array asks{Ask::Down,      Ask::Paused, Ask::Term,   Ask::Committed, Ask::Removed,
                               Ask::Compacted, Ask::Event,  Ask::Packet, Ask::Span};
-    return std::find(asks.begin(), asks.end(), ask) != asks.end();
+    return std::ranges::contains(asks, ask);
 }
 
 bool hasReason(const Event& event)

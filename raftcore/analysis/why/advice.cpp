@@ -130,7 +130,7 @@ struct RemedyWriter {
         add(resumed, Tr::tr("resume %1", "advice"), Tr::tr("resume any one of %1", "advice"));
         add(timedOut, Tr::tr("start an election at %1", "advice"),
             Tr::tr("start an election at any one of %1", "advice"));
-        clauses.insert(clauses.end(), others.begin(), others.end());
+        clauses.append_range(others);
         return Text::list(clauses);
     }
 };
@@ -152,7 +152,7 @@ std::optional<Claim> adviceFor(const Evidence& evidence, Symptom symptom,
         : (symptom.until - symptom.from) / (mustLast ? 1 : 2);
 
     std::vector<cluster::Command> commands = repairsFor(evidence.state, symptom);
-    commands.insert(commands.end(), extras.begin(), extras.end());
+    commands.append_range(extras);
     // With elections by hand, starting one is what the cluster waits for, and it leaves the user's faults alone.
     std::ranges::stable_partition(commands, [](const cluster::Command& each) {
         return std::holds_alternative<command::TimeOutNode>(each);
@@ -168,7 +168,7 @@ std::optional<Claim> adviceFor(const Evidence& evidence, Symptom symptom,
     hypothesis.timeout = usualTimeout(evidence);
     for (const cluster::Command& each : commands) {
         if (Suspect suspect{.remedy = withWayBack(each, evidence.state)};
-            std::ranges::count(hypothesis.suspects, suspect) == 0)
+            !std::ranges::contains(hypothesis.suspects, suspect))
             hypothesis.suspects.push_back(std::move(suspect));
     }
     const Proof proof = commands.empty() || !evidence.prover || !evidence.run.knows(Known::Inputs)

@@ -152,7 +152,7 @@ std::vector<Suspect> suspectsOfViolation(const Evidence& evidence, std::uint64_t
     if (const std::uint64_t command = span != nullptr ? span->command : 0; command != 0)
         suspects.push_back({{command}});
     for (const RuleInfo& info : allRules()) {
-        if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0)
+        if (info.harm == Harm::Safety && std::ranges::contains(evidence.state.rulesEverOff, info.name))
             suspects.push_back({{}, info.rule});
     }
     return suspects;
@@ -221,7 +221,7 @@ std::vector<Suspect> suspectsOf(const Evidence& evidence, const Trouble& trouble
     const RuleBook figure2 = rulesOf(RuleSet::Basic);
     for (const RuleInfo& info : allRules()) {
         const auto isOff = [&](const NodeState& node) { return !isOn(evidence.state, info.rule, node.id); };
-        if ((figure2.isOn(info.rule) || std::ranges::count(optional, info.rule) > 0)
+        if ((figure2.isOn(info.rule) || std::ranges::contains(optional, info.rule))
             && std::ranges::any_of(evidence.state.nodes, isOff))
             suspects.push_back({{}, info.rule});
     }
@@ -342,7 +342,7 @@ Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& co
             names.push_back(
                 Tr::tr("%1 at %2", "a fault and its time, after “without”").arg(faultNames(begun), time));
         else
-            faults.insert(faults.end(), begun.begin(), begun.end());
+            faults.append_range(begun);
     }
     if (!faults.empty())
         names.push_back(faultNames(faults));

@@ -131,7 +131,7 @@ Claim commitClaim(const Draft& draft, const trace::Event& event, Index index)
         return says::committedByFew(event.node, index, {event.n}, quorum->nodes);
     const auto deniesCopies = [&](const Violated& each) {
         return each.why.code == "not-on-majority" && each.index == index
-            && std::ranges::count(each.events, event.n) > 0;
+            && std::ranges::contains(each.events, event.n);
     };
     if (!members.isJoint() && std::ranges::any_of(draft.state.violations, deniesCopies))
         return says::committedUnstored(event.node, index, {event.n}, quorum->nodes);

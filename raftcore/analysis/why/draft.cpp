@@ -61,7 +61,7 @@ std::uint64_t stayMistakenBy(const Claim& claim, const Evidence& evidence)
 {
     const std::array<const ClaimKind*, 4> kinds{&says::won, &says::wonWithoutEntry, &says::superseded,
                                                 &says::ledUntil};
-    if (!evidence.run.knows(Known::Rules) || std::ranges::count(kinds, claim.kind) == 0)
+    if (!evidence.run.knows(Known::Rules) || !std::ranges::contains(kinds, claim.kind))
         return 0;
     for (const Claim::Value& value : claim.values) {
         const auto* at = std::get_if<At>(&value);
@@ -96,7 +96,7 @@ void Draft::say(Claim claim, Faults restates)
 {
     if (const std::optional<Rule> change = changeAgainst(claim, state)) {
         if (claim.kind->sort == ClaimKind::Prediction
-            && std::ranges::count(m_account.limits, limitOfChangedLines()) == 0)
+            && !std::ranges::contains(m_account.limits, limitOfChangedLines()))
             limit(limitOfChangedLines());
         if (m_isVerdictOpen || claim.kind->sort != ClaimKind::Prediction)
             say(says::lineIsChanged(*change, rules::instead(*change)));
@@ -116,7 +116,7 @@ void Draft::say(Claim claim, Faults restates)
     // Two parts of an answer may rest on the same fact.
     const auto covers = [&claim](const Claim& earlier) {
         const auto isRestated = [&](const Fault& fault) {
-            return std::ranges::count(earlier.restates, fault) > 0;
+            return std::ranges::contains(earlier.restates, fault);
         };
         return earlier == claim
             || (!claim.restates.empty() && std::ranges::all_of(claim.restates, isRestated));
@@ -173,7 +173,7 @@ std::vector<Claim> Draft::findCauses()
     for (const Trouble& trouble : std::span(m_troubles).first(std::min(m_troubles.size(), maxTroubles))) {
         const Hypothesis hypothesis = hypothesisFor(evidence, trouble);
         const auto hasAsked = [this](const std::vector<std::uint64_t>& commands) {
-            return std::ranges::count(commands, m_askedCommand.value_or(0)) > 0;
+            return std::ranges::contains(commands, m_askedCommand.value_or(0));
         };
         if (hypothesis.suspects.empty()
             || (m_askedCommand && std::ranges::none_of(hypothesis.suspects, hasAsked, &Suspect::commands)))
@@ -225,7 +225,7 @@ void Draft::describeOneOf(const Faults& named)
         std::find_if(state.faults.rbegin(), state.faults.rend(), [&](const ActiveFault& active) {
             const auto target = targetOf(active.fault);
             return hasDetails(active.fault) && (!target || isRunning(state.node(*target)))
-                && std::ranges::count(named, active.fault) > 0;
+                && std::ranges::contains(named, active.fault);
         });
     if (found == state.faults.rend())
         return;
@@ -250,7 +250,7 @@ void Draft::tellEndOfCause()
     const auto& spans = evidence.run.timeline().faults();
     const auto found = std::find_if(spans.rbegin(), spans.rend(), [&](const raft::index::FaultSpan& span) {
         const auto omitsIt = [&](const Change& cure) {
-            return std::ranges::count(cure.without, span.command) > 0;
+            return std::ranges::contains(cure.without, span.command);
         };
         return span.began <= state.n && !span.repeat && !targetOf(span.fault)
             && std::ranges::any_of(m_cures, omitsIt);
@@ -269,7 +269,7 @@ Account Draft::finish()
         std::ranges::copy(faultsBegunBy(evidence, cure.without), std::back_inserter(named));
     std::vector<Claim>& reasons = m_account.reasons;
     std::erase_if(reasons, [&named](const Claim& claim) {
-        const auto isNamed = [&](const Fault& fault) { return std::ranges::count(named, fault) > 0; };
+        const auto isNamed = [&](const Fault& fault) { return std::ranges::contains(named, fault); };
         return (claim.kind == &says::areDown || claim.kind == &says::arePaused)
             && std::ranges::all_of(claim.restates, isNamed);
     });
@@ -286,7 +286,7 @@ Account Draft::finish()
     const bool hasLongRow =
         beginsWithRow() && !m_period && m_account.verdict->first<NamedCost>()->hasOthers && !ofLab.empty();
     reasons.resize(std::min(reasons.size(), Account::maxReasons - ofLab.size() - (hasLongRow ? 1 : 0)));
-    reasons.insert(reasons.end(), ofLab.begin(), ofLab.end());
+    reasons.append_range(ofLab);
     if (!m_account.verdict && m_account.limits.empty())
         limit(Tr::tr("This run does not record the answer."));
     return std::move(m_account);

@@ -203,7 +203,7 @@ bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
         return own->ownRules.at(rule);
     static const RuleBook defaults;
     const std::string_view name = toString(rule);
-    const auto holds = [&name](const std::vector<std::string>& list) { return std::find(list.begin(), list.end(), name) != list.end(); };
+    const auto holds = [&name](const std::vector<std::string>& list) { return std::ranges::contains(list, name); };
     if (holds(state.rulesOff))
         return isChange(rule);
     return holds(state.rulesOn) || defaults.isOn(rule);
@@ -211,7 +211,7 @@ bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
 
 bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
 {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 bool isCampaigning(const NodeState& node)
@@ -304,7 +304,7 @@ bool wasOn(const Evidence& evidence, Rule rule, const trace::Event& at)
 {
     const auto switchesIt = [&](const trace::Event& event) { return std::get<RuleSwitched>(event.body).name == toString(rule) && (event.node.isEmpty() || event.node == at.node); };
     const auto switched = evidence.as<RuleSwitched>(evidence.last(evidence.all<RuleSwitched>(), {}, switchesIt, at.n));
-    return switched ? switched->on : std::ranges::count(evidence.store.header().rulesOff, toString(rule)) == 0;
+    return switched ? switched->on : !std::ranges::contains(evidence.store.header().rulesOff, toString(rule));
 }
 
 Duration localVoteTime(const Header& header)

@@ -26,11 +26,11 @@ Text brokenGuarantee(const Evidence& evidence)
         return Tr::tr(
             "Entries are not judged, because this run does not record its nodes' rules, disks and messages.");
     for (const RuleInfo& info : allChanges()) {
-        if (std::ranges::count(state.rulesEverOff, info.name) > 0)
+        if (std::ranges::contains(state.rulesEverOff, info.name))
             return Tr::tr("Entries are not judged, because a line of Raft is or was changed.");
     }
     for (const RuleInfo& info : allRules()) {
-        if (info.harm == Harm::Safety && std::ranges::count(state.rulesEverOff, info.name) > 0)
+        if (info.harm == Harm::Safety && std::ranges::contains(state.rulesEverOff, info.name))
             return Tr::tr("Entries are not judged, because the safety rule “%1” is or was off.")
                 .arg(rules::title(info.rule));
     }

@@ -24,7 +24,7 @@ Text partitionClause(const fault::Partition& partition)
     const auto& groups = partition.groups;
     std::vector<NodeId> listed;
     for (const std::vector<NodeId>& group : groups)
-        listed.insert(listed.end(), group.begin(), group.end());
+        listed.append_range(group);
     std::ranges::sort(listed);
     const int count = static_cast<int>(groups.size());
     if (std::ranges::adjacent_find(listed) != listed.end())
@@ -136,7 +136,7 @@ Text cutsName(const std::vector<Fault>& faults)
     std::vector<fault::Cut> cuts;
     for (const Fault& what : faults) {
         if (const auto* cut = std::get_if<fault::Cut>(&what);
-            cut != nullptr && std::ranges::count(cuts, *cut) == 0)
+            cut != nullptr && !std::ranges::contains(cuts, *cut))
             cuts.push_back(*cut);
     }
     const fault::Cut& first = cuts.front();
@@ -185,7 +185,7 @@ Text faultNames(const std::vector<Fault>& faults)
             : !hasOtherLinks                           ? onItsLinks(kind, what)
             : std::holds_alternative<fault::Cut>(what) ? cutsName(faults)
                                                        : kind;
-        if (std::ranges::count(names, name) == 0)
+        if (!std::ranges::contains(names, name))
             names.push_back(name);
     }
     return Text::list(names);

@@ -108,7 +108,7 @@ void answerNoVote(Draft& draft, const NodeState& node)
         draft.say(members.isMember(node.id) ? says::learner(node.id) : says::notAVoter({node.id}));
         const NodeState* leader = draft.state.leader();
         if (leader != nullptr && leader->change && (leader->change->isUnderWay() || hasChangeFailed(*leader))
-            && std::ranges::count(leader->change->newcomers, node.id, &CatchUpView::peer) > 0)
+            && std::ranges::contains(leader->change->newcomers, node.id, &CatchUpView::peer))
             return answerMemberChange(draft, *leader);
     }
     draft.say(says::votersAre(votersOf(members)));

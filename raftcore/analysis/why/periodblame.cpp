@@ -228,7 +228,7 @@ std::vector<std::uint64_t> Verdict::commandsOf(Fault::Role role) const
     std::vector<std::uint64_t> commands;
     for (const Fault& fault : faults) {
         if (fault.role == role)
-            commands.insert(commands.end(), fault.commands.begin(), fault.commands.end());
+            commands.append_range(fault.commands);
     }
     return commands;
 }

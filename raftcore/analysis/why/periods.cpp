@@ -270,7 +270,7 @@ Hypothesis hypothesisOfPeriod(const Evidence& evidence, const Cost& period)
     hypothesis.timeout = timeout;
     for (const Suspect& suspect : hypothesis.suspects)
         std::erase_if(test.omitted,
-                      [&](std::uint64_t n) { return std::ranges::count(suspect.commands, n) > 0; });
+                      [&](std::uint64_t n) { return std::ranges::contains(suspect.commands, n); });
     test.luckFrom = std::max(luckFrom, evidence.timeOf(std::max<std::uint64_t>(hypothesis.fork, 1)));
     hypothesis.period = std::move(test);
     return hypothesis;
@@ -350,7 +350,7 @@ void tellLags(Draft& draft, Time at, const NodeId& only)
     const raft::index::Ruling ruling = draft.judge.canCommit(*leader);
     Nodes keepingUp;
     for (const raft::index::NodeObstacle& voter : ruling.voters) {
-        if (voter.counts() && std::ranges::count(lags, voter.node, &raft::index::Lag::node) == 0)
+        if (voter.counts() && !std::ranges::contains(lags, voter.node, &raft::index::Lag::node))
             keepingUp.push_back(voter.node);
     }
     const bool hasNoSpare = keepingUp.size() == ruling.count.needed;

@@ -179,8 +179,8 @@ Words ofCommits(const raft::index::Phases& phases)
     std::set<NodeId> disks, nodes;
     bool hasLinks = false;
     for (const Phase& phase : phases) {
-        disks.insert(phase.wait.disks.begin(), phase.wait.disks.end());
-        nodes.insert(phase.wait.slowNodes.begin(), phase.wait.slowNodes.end());
+        disks.insert_range(phase.wait.disks);
+        nodes.insert_range(phase.wait.slowNodes);
         hasLinks = hasLinks || !phase.wait.links.empty();
     }
     const bool hasNodes = !disks.empty() || !nodes.empty();

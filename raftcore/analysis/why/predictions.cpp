@@ -26,7 +26,7 @@ struct Hindered {
             what = fault::Pause{one.node};
         else if (one.obstacle == Obstacle::LostDisk)
             what = fault::Wipe{one.node};
-        if (what && std::ranges::count(faults, *what) == 0)
+        if (what && !std::ranges::contains(faults, *what))
             faults.push_back(*what);
     }
 };

@@ -82,7 +82,7 @@ private:
             .fork = fork, .last = m_hypothesis.lastCommand, .disarmed = m_hypothesis.disarmed};
         for (const std::size_t each : set) {
             const Suspect& suspect = m_hypothesis.suspects[each];
-            change.without.insert(change.without.end(), suspect.commands.begin(), suspect.commands.end());
+            change.without.append_range(suspect.commands);
             if (suspect.rule)
                 change.with.push_back(*suspect.rule);
             if (suspect.timers != cluster::TimerChange())
@@ -228,7 +228,7 @@ private:
     Set withReplacements(const Set& smallest, Set candidates)
     {
         std::erase_if(candidates, [&](std::size_t each) {
-            return std::ranges::count(smallest, each) == 0
+            return !std::ranges::contains(smallest, each)
                 && std::ranges::none_of(smallest, [&](std::size_t replaced) {
                        Set other = smallest;
                        std::ranges::replace(other, replaced, each);

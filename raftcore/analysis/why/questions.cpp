@@ -150,7 +150,7 @@ void askOfFaults(const Evidence& evidence, std::vector<Question>& list)
         else if (span != nullptr && asked.insert(span->action).second)
             list.push_back(aboutFault(evidence.run.timeline(), *span));
     }
-    list.insert(list.end(), idle.begin(), idle.end());
+    list.append_range(idle);
 }
 
 // A whole recording in which no request failed and no outage came is about its only fault, or else its worst period.

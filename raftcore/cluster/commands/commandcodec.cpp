@@ -79,7 +79,7 @@ std::string written(const Command& command, Before&& before)
 std::vector<std::string_view> withNamesOf(const std::vector<CommandField>& fields, std::vector<std::string_view> names)
 {
     for (const CommandField& field : fields) {
-        if (std::find(names.begin(), names.end(), field.name) == names.end())
+        if (!std::ranges::contains(names, field.name))
             names.push_back(field.name);
     }
     return names;
@@ -296,7 +296,7 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
         names.push_back("action");
     names = withNamesOf(shape.fields, std::move(names));
     for (const std::string_view name : timingNames) {
-        if (beginsFault && std::find(names.begin(), names.end(), name) == names.end())
+        if (beginsFault && !std::ranges::contains(names, name))
             names.push_back(name);
     }
     if (const Result<Ok> clean = lines.only(object, names); !clean)

@@ -29,7 +29,7 @@ inline std::vector<NodeId> nodesNamedIn(Command given)
             if (!id.isEmpty())
                 found.push_back(id);
         }
-        void several(std::vector<NodeId>& ids) { found.insert(found.end(), ids.begin(), ids.end()); }
+        void several(std::vector<NodeId>& ids) { found.append_range(ids); }
         void groups(std::vector<std::vector<NodeId>>& groups)
         {
             for (auto& group : groups)

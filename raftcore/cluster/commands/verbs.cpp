@@ -48,7 +48,7 @@ CommandField fieldNamed(Command& given, std::string_view name)
 void addMissingNodes(std::vector<NodeId>& list, const std::vector<NodeId>& nodes)
 {
     for (const NodeId& node : nodes) {
-        if (std::find(list.begin(), list.end(), node) == list.end())
+        if (!std::ranges::contains(list, node))
             list.push_back(node);
     }
 }
@@ -147,7 +147,7 @@ const std::vector<Verb>& verbsAndVariants()
     static const std::vector<Verb> all = [] {
         std::vector<Verb> rows;
         for (const Verb::Table table : {Verb::linkFaults(), Verb::nodeFaults(), Verb::commands()})
-            rows.insert(rows.end(), table.begin(), table.end());
+            rows.append_range(table);
         return rows;
     }();
     return all;

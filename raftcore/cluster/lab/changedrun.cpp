@@ -108,7 +108,7 @@ public:
         for (const Command& repair : repairs)
             (void)m_lab.give(repair);
         for (RecordedCommand& each : commands) {
-            const bool isLeftOut = std::ranges::count(m_change.without, each.n) > 0;
+            const bool isLeftOut = std::ranges::contains(m_change.without, each.n);
             if (!isLeftOut && each.at <= m_options.until && !undoes(each.command, m_change))
                 giveAgain(each);
         }
@@ -159,7 +159,7 @@ private:
         if (!isOfOnePacket || m_lab.core().taken() == recorded.after)
             (void)m_lab.give(recorded.command);
         if (const auto fault = faultBegunBy(recorded.command);
-            fault && std::ranges::count(m_change.disarmed, recorded.n) > 0)
+            fault && std::ranges::contains(m_change.disarmed, recorded.n))
             (void)m_lab.give(command::HealSame{*fault});
         watch();
     }

@@ -76,7 +76,7 @@ bool CommandLog::hasStoppedNode(const trace::Fault& fault, std::uint64_t fork) c
 std::vector<Command> CommandLog::repairsFor(const RunChange& change, std::uint64_t fork) const
 {
     std::vector<std::uint64_t> leftOut = change.without;
-    leftOut.insert(leftOut.end(), change.disarmed.begin(), change.disarmed.end());
+    leftOut.append_range(change.disarmed);
     std::ranges::sort(leftOut);
     std::vector<Command> repairs;
     for (const std::uint64_t n : leftOut) {
@@ -86,7 +86,7 @@ std::vector<Command> CommandLog::repairsFor(const RunChange& change, std::uint64
         if (const auto asked = faultBegunBy(recorded->command))
             repairs.emplace_back(command::HealSame{*asked}); // This also ends a repetition.
         const auto begun = m_begun.find(n);
-        if (begun == m_begun.end() || std::ranges::count(change.disarmed, n) > 0)
+        if (begun == m_begun.end() || std::ranges::contains(change.disarmed, n))
             continue;
         for (const auto& [began, fault] : begun->second) {
             if (began > fork)

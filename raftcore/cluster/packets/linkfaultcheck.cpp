@@ -126,7 +126,7 @@ private:
     void nodes(const std::vector<NodeId>& named)
     {
         for (const NodeId& id : named) {
-            if (std::find(m_nodes.begin(), m_nodes.end(), id) == m_nodes.end())
+            if (!std::ranges::contains(m_nodes, id))
                 fail(text::unknownNode(id));
         }
     }

@@ -127,7 +127,7 @@ void setSides(Parties& parties, const trace::fault::Partition& partition, const 
     for (const NodeId& node : nodes) {
         const bool isInMajority =
             std::any_of(partition.groups.begin(), partition.groups.end(), [&](const std::vector<NodeId>& group) {
-                return group.size() * 2 > nodes.size() && std::find(group.begin(), group.end(), node) != group.end();
+                return group.size() * 2 > nodes.size() && std::ranges::contains(group, node);
             });
         (isInMajority ? parties.majority : parties.minority).push_back(node);
     }

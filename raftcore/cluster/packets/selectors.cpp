@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 8> selectorWords{"leader", "candidate", "
 
 bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
 {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return std::ranges::contains(nodes, node);
 }
 
 // "random-2" → 2
@@ -118,7 +118,7 @@ Result<Ok> resolveLists(const std::vector<std::vector<NodeId>*>& lists, bool are
                 continue;
             std::vector<NodeId> named;
             for (std::size_t other = 0; other < (areLinkEnds && pass == isRandom ? k : lists.size()); ++other)
-                named.insert(named.end(), lists[other]->begin(), lists[other]->end());
+                named.append_range(*lists[other]);
             if (const Result<Ok> done = resolveList(*lists[k], pass, named, context); !done)
                 return done;
         }
@@ -166,7 +166,7 @@ NodeId oneNodeOf(const trace::DataCenter& center, const Command& given, const Se
 bool isSelector(const NodeId& name)
 {
     const NodeId word = inLowerCase(name);
-    return std::find(selectorWords.begin(), selectorWords.end(), word.view()) != selectorWords.end() ||
+    return std::ranges::contains(selectorWords, word.view()) ||
         countOf(word.view(), randomPrefix) || countOf(word.view(), followerPrefix);
 }
 
@@ -258,7 +258,7 @@ Command withExactNames(Command given, const std::vector<NodeId>& nodes)
 Command withExactNames(Command given, const std::vector<NodeId>& nodes, const trace::DataCenters& centers)
 {
     std::vector<NodeId> known = centers.names();
-    known.insert(known.end(), nodes.begin(), nodes.end());
+    known.append_range(nodes);
     return withExactNames(std::move(given), known);
 }
 

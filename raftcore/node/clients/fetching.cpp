@@ -34,7 +34,7 @@ void OwnRequests::takePiece(OpenRequest& pending, const ForwardResult& result)
             return;
         for (std::size_t left = result.entries.size(); left > 0; --left)
             fetched.indexes.emplace_back(result.lastIndex.value() + 1 - left);
-        fetched.entries.insert(fetched.entries.end(), result.entries.begin(), result.entries.end());
+        fetched.entries.append_range(result.entries);
         fetched.lastIndex = result.lastIndex;
         requests().endPage(pending);
     } else {

@@ -85,8 +85,8 @@ Answer Feed::takeNext()
     for (; !m_batches.empty() && before - m_bytes < batchBytes / 2; m_batches.pop_front()) {
         const RequestAccepted& batch = m_batches.front();
         m_bytes -= memoryOf(batch);
-        joined.entries.insert(joined.entries.end(), batch.entries.begin(), batch.entries.end());
-        joined.indexes.insert(joined.indexes.end(), batch.indexes.begin(), batch.indexes.end());
+        joined.entries.append_range(batch.entries);
+        joined.indexes.append_range(batch.indexes);
         joined.lastIndex = batch.lastIndex;
     }
     if (before >= farBehindBytes && !m_end)

@@ -94,7 +94,7 @@ void ForwardedRequests::callForMissing(const ForwardHistory::Sender& from, Incar
             || early.calledIn >= round)
             continue;
         const bool wasCalled = std::exchange(early.calledIn, round) != 0;
-        if (std::ranges::count(named, early.after) > 0)
+        if (std::ranges::contains(named, early.after))
             continue;
         host().send(from.node, callForResend(raft().currentTerm(), early.after, round));
         // If the follower has given that one up, its successor must come again to say so.

@@ -48,7 +48,7 @@ bool hasStart(const wire::History& log, Term term)
 
 bool hasEnd(const wire::History& log, Term term)
 {
-    return std::ranges::count(log.starts, term, &wire::TermStart::before) > 0;
+    return std::ranges::contains(log.starts, term, &wire::TermStart::before);
 }
 
 // Two logs that share a leader's first entry are equal up to it (§5.3). So `log` holds the newest commit of `other` if

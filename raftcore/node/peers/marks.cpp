@@ -49,7 +49,7 @@ void Marks::advance()
 bool Marks::isOutdated(const std::string& disk, const wire::Sighting& seen) const
 {
     if (seen.disk != disk)
-        return std::ranges::count(seen.formerDisks, disk) > 0;
+        return std::ranges::contains(seen.formerDisks, disk);
     const auto start = std::ranges::find(m_starts, seen.mark.start, &wire::Mark::start);
     if (start != m_starts.end())
         return seen.mark.count > start->count;
@@ -62,7 +62,7 @@ bool Marks::see(const NodeId& member, const std::string& disk, const wire::Mark&
     wire::Sighting& known = m_sightings.try_emplace(member, wire::Sighting{disk, {}}).first->second;
     const auto order = [](const wire::Mark& each) { return std::pair(each.incarnation, each.count); };
     const bool isLate = known.disk == disk ? order(mark) <= order(known.mark)
-                                           : std::ranges::count(known.formerDisks, disk) > 0;
+                                           : std::ranges::contains(known.formerDisks, disk);
     if (isLate)
         return false;
     if (known.disk != disk) {

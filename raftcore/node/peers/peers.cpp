@@ -76,7 +76,7 @@ const Addresses& Peers::addresses()
         return m_addresses;
     ++m_addressesVersion;
     m_addresses = m_node.book.latest(m_node.replica.raft().log(), m_node.replica.appliedIndex());
-    m_addresses.insert(m_node.options.members.begin(), m_node.options.members.end());
+    m_addresses.insert_range(m_node.options.members);
     for (const auto& [id, address] : m_node.options.movedMembers)
         m_addresses[id] = address;
     // A provisional address holds until the log says something new about that node.
@@ -431,7 +431,7 @@ bool Peers::canBeElected(Time now) const
 {
     const std::vector<NodeId> unfit = unfitMembers(now);
     const auto mayAnswer = [&](const NodeId& id) {
-        return isRunning(id, now) && std::ranges::count(unfit, id) == 0;
+        return isRunning(id, now) && !std::ranges::contains(unfit, id);
     };
     return quorumState(m_node.replica.raft().configuration(), mayAnswer) == QuorumState::Won;
 }

@@ -372,7 +372,7 @@ void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& dis
 // This node has met a running cluster with an empty log. Its file is no replacement only if it took part in the founding.
 void Peers::recoverIfUnknown(Time now, const NodeId& member, const wire::Disks& disks)
 {
-    if (m_node.replica.raft().hasForgotten() || std::ranges::count(disks.records, m_roster.own()) > 0)
+    if (m_node.replica.raft().hasForgotten() || std::ranges::contains(disks.records, m_roster.own()))
         return;
     m_node.log.ownDiskLost(member);
     beginRecovery(now);

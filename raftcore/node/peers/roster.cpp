@@ -69,7 +69,7 @@ bool couldBeFounders(const std::vector<NodeId>& founders, const Restored& restor
     if (restored.snapshot)
         return !restored.snapshot->configurationIndex.isZero()
             || restored.snapshot->configuration.voters == founders;
-    const auto isFounder = [&](const NodeId& id) { return std::ranges::count(founders, id) > 0; };
+    const auto isFounder = [&](const NodeId& id) { return std::ranges::contains(founders, id); };
     bool areAllFounders = !restored.votedFor || isFounder(*restored.votedFor);
     for (Index index = restored.log.firstIndex(); restored.log.contains(index); index = index.next()) {
         const Entry& entry = *restored.log.at(index);
@@ -368,7 +368,7 @@ Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& 
     // A file of 0.2.0 knew no disks, so those that it has met since prove nothing. It can belong only to a cluster that
     // is older than its identity, or that has a member of 0.2.0.
     const bool hasOldMembers = envelope.identity.front() == upgradeSign
-        || std::ranges::count(disks.records, wire::DiskState::Unstated, &wire::DiskRecord::state) > 0;
+        || std::ranges::contains(disks.records, wire::DiskState::Unstated, &wire::DiskRecord::state);
     const bool belongs = m_isUpgraded ? hasOldMembers && !raft.configuration().voters.empty() : hasMet;
     if (!wasBlank && (isAlone(raft) || !belongs))
         return Kinship::OtherCluster;

@@ -46,7 +46,7 @@ PipedProcess::PipedProcess(const std::vector<std::string>& command, const std::s
     m_output = output.front();
     m_errors = errors.front();
     std::vector<std::string> words = m_supervision.command();
-    words.insert(words.end(), command.begin(), command.end());
+    words.append_range(command);
     const std::vector<char*> arguments = pointersTo(words);
     const std::vector<char*> variables = pointersTo(environment);
     const std::array streams{m_input.front(), output.back(), errors.back()};

@@ -116,7 +116,7 @@ bool isBetweenMoves(const trace::ClusterState& state)
         const trace::Fault stall = trace::fault::StallDisk{node.id};
         return !node.up
             || (!node.disk.pending.empty()
-                && std::ranges::count(state.faults, stall, &trace::ActiveFault::fault) == 0);
+                && !std::ranges::contains(state.faults, stall, &trace::ActiveFault::fault));
     };
     return state.inFlight.empty() && std::ranges::none_of(state.nodes, isBusy);
 }

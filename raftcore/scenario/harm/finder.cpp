@@ -35,7 +35,7 @@ RuleBook playedRules(const std::vector<Rule>& deviations)
         deviate(rules, rule);
     // Under Basic, a heartbeat carries the entries that repair a log, before a follower could commit the wrong ones.
     rules.set(Rule::Pipelining,
-              !rules.isOn(Rule::CommitWithinMatch) && std::ranges::count(deviations, Rule::Pipelining) == 0);
+              !rules.isOn(Rule::CommitWithinMatch) && !std::ranges::contains(deviations, Rule::Pipelining));
     return rules;
 }
 
@@ -135,7 +135,7 @@ void HarmFinder::addDonors()
     for (const Rule rule : all) {
         const RuleBook alone = playedRules({rule});
         const std::size_t size = sizeOfHarm(rule);
-        if (size == 0 || (alone == m_findings.run.rules && std::ranges::count(m_findings.sizes, size) > 0))
+        if (size == 0 || (alone == m_findings.run.rules && std::ranges::contains(m_findings.sizes, size)))
             continue;
         auto game = std::make_unique<Game>(size, alone);
         Search search = game->searchFromHere();
@@ -152,7 +152,7 @@ std::uint64_t HarmFinder::advanceDonor()
     }
     game->play(search.harm().value_or(Path()));
     const RuleBook& alone = game->raftAt(0).rules();
-    if (std::ranges::count(m_findings.deviations, deviationsFromBasic(alone).front()) > 0)
+    if (std::ranges::contains(m_findings.deviations, deviationsFromBasic(alone).front()))
         m_findings.alone = {alone, game->model().size(), game->moves()};
     for (const std::size_t size : m_findings.sizes)
         noteHarm(size, widened(*game, size, m_findings.run.rules), true);
@@ -221,7 +221,7 @@ Findings HarmFinder::takeFindings()
     for (const auto& model : m_models) {
         if (std::optional<Stall> stall = m_findings.run.moves.empty() ? findStall(*model) : std::nullopt) {
             Path path = stall->before;
-            path.insert(path.end(), stall->attempts.begin(), stall->attempts.end());
+            path.append_range(stall->attempts);
             m_findings.run.nodes = model->size();
             m_findings.run.moves = movesOfPath(path, *model);
             const Move& first = m_findings.run.moves.at(stall->before.size());

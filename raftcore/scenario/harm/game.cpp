@@ -146,7 +146,7 @@ bool Game::play(const Move& move)
         return false;
     const World before = m_world;
     const Model::Played& played = m_model.play(m_world, *possible);
-    m_sent.insert(m_sent.end(), played.sent.begin(), played.sent.end());
+    m_sent.append_range(played.sent);
     const std::size_t trips = move.kind == Kind::Restart ? tripsOfRestart : played.trips;
     Turn turn{move,
               sentenceOf(unpacked(*possible)),

@@ -23,7 +23,7 @@ std::optional<MoreMoves> movesThatReach(Rule deviation)
 {
     using enum Rule;
     const auto isAnyOf = [deviation](std::initializer_list<Rule> rules) {
-        return std::ranges::count(rules, deviation) > 0;
+        return std::ranges::contains(rules, deviation);
     };
     if (isAnyOf({PersistVotes, DurableVote, DurableEntries, OwnDiskCounts}))
         return MoreMoves{.disks = true};

@@ -104,7 +104,7 @@ bool mattersAmong(std::size_t nodes, Rule rule)
         NoOpAtTermStart,     DurableVote,  OwnDiskCounts,          JointConsensus,     OneChangeAtATime,
         OwnTermBeforeChange, CatchUpFirst, RemovedLeaderStepsDown, OwnTermBeforeReads, Sessions,
         SnapshotNeedsDisk};
-    return nodes > 1 || std::ranges::count(ofOneNode, rule) > 0;
+    return nodes > 1 || std::ranges::contains(ofOneNode, rule);
 }
 
 Text wordsOfSingleNode(Rule rule)
@@ -271,7 +271,7 @@ Verdict verdictOn(const Findings& findings)
                     : wordsOfSingleNode(rule));
     }
     for (Text& note : std::exchange(verdict.notes, {})) {
-        if (std::ranges::count(verdict.notes, note) == 0)
+        if (!std::ranges::contains(verdict.notes, note))
             verdict.notes.push_back(std::move(note));
     }
     return verdict;

@@ -91,7 +91,7 @@ private:
                 break;
             const Model::Played& played = m_model.play(attempt.world, move);
             attempt.path.push_back(move);
-            attempt.sent.insert(attempt.sent.end(), played.sent.begin(), played.sent.end());
+            attempt.sent.append_range(played.sent);
             attempt.doesHarm = played.incident.has_value();
         }
         for (std::size_t node = 0; node < m_model.size(); ++node)

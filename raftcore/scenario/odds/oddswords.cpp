@@ -116,7 +116,7 @@ struct Background {
         if (const auto* slow = std::get_if<trace::fault::Delay>(&fault);
             slow != nullptr && slow->from.empty() && slow->to.empty())
             std::tie(delay, jitter) = std::pair(slow->delay, slow->jitter);
-        else if (const Text words = ui::Narrator::fault(fault); std::ranges::count(faults, words) == 0)
+        else if (const Text words = ui::Narrator::fault(fault); !std::ranges::contains(faults, words))
             faults.push_back(words);
     }
 

@@ -96,7 +96,7 @@ public:
         for (const trace::Fault& each : usualFaults()) {
             const GivenFaults given{{command::Inflict{each}}, moment};
             for (const Strength strength : strengthsOf(given.faults.front())) {
-                if (std::ranges::count(m_setups, strength, &SweepSetup::strength) == 0)
+                if (!std::ranges::contains(m_setups, strength, &SweepSetup::strength))
                     add(given, strength, false);
             }
         }

@@ -88,7 +88,7 @@ std::vector<const cluster::Command*> commandsOf(const Incident& incident)
 
 bool sets(const cluster::command::Tune& tune, std::string_view field)
 {
-    return tune.only.empty() || std::ranges::count(tune.only, field) > 0;
+    return tune.only.empty() || std::ranges::contains(tune.only, field);
 }
 
 // If the command gives the varied setting another value, this is its node, which is empty for all nodes.
@@ -233,7 +233,7 @@ Result<std::vector<Value>> valuesFromText(std::string_view setting, std::string_
             value = switchFromText(*rule, part);
         if (!value)
             return value.error();
-        if (std::ranges::count(values, *value) == 0)
+        if (!std::ranges::contains(values, *value))
             values.push_back(*value);
     }
     if (values.empty() || values.size() > maxValues)

@@ -163,7 +163,7 @@ private:
     {
         std::vector<NodeId> out;
         std::copy_if(m_nodes.begin(), m_nodes.end(), std::back_inserter(out),
-                     [&](const NodeId& id) { return std::find(than.begin(), than.end(), id) == than.end(); });
+                     [&](const NodeId& id) { return !std::ranges::contains(than, id); });
         return out;
     }
     // All links, one node's, or one.

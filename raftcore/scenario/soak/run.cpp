@@ -236,7 +236,7 @@ private:
         }
     }
 
-    bool isHealthy(const NodeId& id) const { return std::find(m_healthy.begin(), m_healthy.end(), id) != m_healthy.end(); }
+    bool isHealthy(const NodeId& id) const { return std::ranges::contains(m_healthy, id); }
     bool touchesHealthy(const trace::Fault& fault) const
     {
         if (const std::optional<NodeId> target = trace::targetOf(fault))

@@ -170,7 +170,7 @@ private:
     {
         const std::string text = cluster::toJson(operation.deed);
         for (std::size_t number = kept + 1; number <= all; ++number) {
-            if (text.find('"' + std::string(NodeId::numbered(number).view()) + '"') != std::string::npos)
+            if (text.contains('"' + std::string(NodeId::numbered(number).view()) + '"'))
                 return true;
         }
         return false;

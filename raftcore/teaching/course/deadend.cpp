@@ -67,7 +67,7 @@ bool isPlainMove(const std::string& kind)
     constexpr std::array plain{"",         "time-out",       "kill",         "start", "partition", "cut",
                                "heal",     "append",         "stream",       "read",  "client",    "snapshot",
                                "transfer", "change-members", "abort-change", "add"};
-    return std::ranges::find(plain, kind) != plain.end();
+    return std::ranges::contains(plain, kind);
 }
 
 bool hasEntryOf(Term term, const Log& log)

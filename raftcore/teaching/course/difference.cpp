@@ -71,7 +71,7 @@ std::set<std::string> allowedIn(const scenario::Exercise& exercise)
 bool isReordered(const std::vector<std::string>& ours, const std::vector<std::string>& theirs)
 {
     for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i) {
-        if (ours[i] != theirs[i] && std::ranges::count(theirs, ours[i]) > 0)
+        if (ours[i] != theirs[i] && std::ranges::contains(theirs, ours[i]))
             return true;
     }
     return ours.size() != theirs.size();

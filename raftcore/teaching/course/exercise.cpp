@@ -225,7 +225,7 @@ private:
             if (!isSettled && hasBegun(i, status))
                 status.parts[i] = m_director.isTrue(part.that);
         }
-        status.isSolved = std::find(status.parts.begin(), status.parts.end(), false) == status.parts.end();
+        status.isSolved = !std::ranges::contains(status.parts, false);
         if (!status.deadEnd)
             status.deadEnd = m_deadEnds.find(status.parts, m_director);
         return status;

@@ -84,7 +84,7 @@ Result<std::unique_ptr<cluster::Lab>> playSolutionSteps(const Assignment& assign
     scenario::Condition& start = takeOver.until.emplace();
     start.kind = scenario::Condition::Kind::Time;
     start.time = takeOver.within;
-    script.steps.insert(script.steps.end(), steps.begin(), steps.end());
+    script.steps.append_range(steps);
     Result<scenario::Run> run = scenario::run(script);
     if (!run)
         return run.error();

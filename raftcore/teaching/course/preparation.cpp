@@ -86,7 +86,7 @@ std::set<NodeId> nodesNamedBy(const std::vector<Stop>& stops, const std::vector<
         for (const auto& [name, node] : stop.step.as)
             named.insert(node);
         for (const NodeId& node : founders) {
-            if (stop.step.caption.find(node.view()) != std::string::npos || isNamedBy(goal, node))
+            if (stop.step.caption.contains(node.view()) || isNamedBy(goal, node))
                 named.insert(node);
         }
     }

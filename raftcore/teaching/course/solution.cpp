@@ -144,7 +144,7 @@ std::string afterCondition(Duration time)
 bool isNamedBy(const std::vector<scenario::GoalPart>& goal, const NodeId& node)
 {
     return std::ranges::any_of(goal, [name = '"' + node.toString() + '"'](const scenario::GoalPart& part) {
-        return part.that.json.find(name) != std::string::npos;
+        return part.that.json.contains(name);
     });
 }
 
@@ -152,7 +152,7 @@ void leaveLargestSideUnnamed(std::vector<std::vector<NodeId>>& sides, const trac
 {
     std::multiset<NodeId> named;
     for (const std::vector<NodeId>& side : sides)
-        named.insert(side.begin(), side.end());
+        named.insert_range(side);
     const bool hasEachOnce = std::ranges::all_of(
         state.nodes, [&named](const trace::NodeState& node) { return named.count(node.id) == 1; });
     if (hasEachOnce && sides.size() > 1)

@@ -117,7 +117,7 @@ Result<Value> SlicedSearch::findHarm(std::string_view names, std::size_t nodes)
         const std::optional<Rule> rule = ruleFromString(name);
         if (!rule)
             return Error{PageTr::tr("the link is damaged or incomplete")};
-        if (std::ranges::count(deviations, *rule) == 0)
+        if (!std::ranges::contains(deviations, *rule))
             deviations.push_back(*rule);
         names.remove_prefix(std::min(names.size(), name.size() + 1));
     }

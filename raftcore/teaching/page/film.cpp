@@ -651,7 +651,7 @@ private:
         for (const ui::scene::CarriedEntry& entry : cargo.entries)
             row.insert(row.end(),
                        {whole(entry.index.value()), whole(entry.term.value()), entry.isCommitted ? 1 : 0});
-        row.insert(row.end(), flight.path.begin(), flight.path.end());
+        row.append_range(flight.path);
         if (packet.where != PacketPlace::Link)
             row.insert(row.end(), {(m_state.t - packet.sentAt).count(), waitingPlace(packet.where)});
         else if (fate != Fate::Delivered)

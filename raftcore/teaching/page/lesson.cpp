@@ -131,7 +131,7 @@ private:
             const std::string kind = scenario::moveKindNamed(word);
             const cluster::Verb* verb = cluster::findVerb(kind);
             const Text title = verb != nullptr ? verb->title() : Text(word);
-            if (std::ranges::count(allowed, title) > 0)
+            if (std::ranges::contains(allowed, title))
                 continue;
             allowed.push_back(title);
             commands.push_back(Value::object({{"kind", kind}, {"title", title}}));

@@ -97,7 +97,7 @@ Input inputFor(const Verb& verb, const Parameter& parameter)
     const Kind kind = parameter.kind;
     if (verb.isFault() && parameter.label == nullptr && !parameter.isPositional())
         return {};
-    if (kind != Kind::Groups && std::ranges::count(verb.parameters, Kind::Groups, &Parameter::kind) > 0)
+    if (kind != Kind::Groups && std::ranges::contains(verb.parameters, Kind::Groups, &Parameter::kind))
         return {}; // Other ways to name the same nodes.
     if (verb.name == "add")
         return {}; // A form lists only the nodes that exist, so the new one gets the next free name.

@@ -25,7 +25,7 @@ bool lacks(const trace::Json& file, const OldBehaviorInfo& old)
 Corrections asPlayed(const trace::Json& file, Corrections named)
 {
     for (const OldBehaviorInfo& old : oldBehaviors) {
-        if (lacks(file, old) && std::ranges::count(correctedWithoutSaying, old.behavior) == 0)
+        if (lacks(file, old) && !std::ranges::contains(correctedWithoutSaying, old.behavior))
             named[old.behavior] = Corrections::never;
     }
     return named;
@@ -86,7 +86,7 @@ Result<std::string> linkTo(const LinkedRun& run)
 
 bool isRunLink(std::string_view text)
 {
-    return text.find(linkMark) != std::string_view::npos;
+    return text.contains(linkMark);
 }
 
 Result<LinkedRun> runOfLink(std::string_view link)

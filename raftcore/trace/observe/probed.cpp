@@ -159,10 +159,10 @@ std::optional<Path> parsePath(std::string_view detail)
             path.returned = numberIn(word.substr(1));
             continue;
         }
-        if (word.find(':') != std::string_view::npos)
+        if (word.contains(':'))
             file = takeUntil(word, ':');
         const std::uint64_t branch =
-            word.find('?') != std::string_view::npos ? numberIn(takeUntil(word, '?')) : 0;
+            word.contains('?') ? numberIn(takeUntil(word, '?')) : 0;
         const std::uint64_t from = numberIn(takeUntil(word, '-'));
         if (from != 0)
             path.spans.push_back({file, from, std::max(from, numberIn(word)), branch});
@@ -177,7 +177,7 @@ State parseState(std::string_view text)
     while (!text.empty()) {
         std::string_view word = takeUntil(text, ' ');
         const std::string_view key = takeUntil(word, '=');
-        const bool hasChanged = word.find('@') != std::string_view::npos;
+        const bool hasChanged = word.contains('@');
         std::string_view value = takeUntil(word, '@');
         if (const std::optional<Variable> variable = variableOf(key)) {
             readValue(*variable, value, state);

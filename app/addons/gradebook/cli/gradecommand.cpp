@@ -111,7 +111,7 @@ bool hasOnlyOurColumns(std::string_view csv, const Gradebook& book)
     const std::string headers = possibleHeaders(book);
     for (raft::files::CsvReader ours(headers, ','); next(ours, row);) {
         if (std::ranges::all_of(header.cells, [&row](const std::string& name) {
-                return std::ranges::count(row.cells, name) > 0;
+                return std::ranges::contains(row.cells, name);
             }))
             return true;
     }

@@ -137,7 +137,7 @@ private:
                                            const std::vector<std::string>& others)
     {
         for (const std::string& other : others) {
-            if (std::find(patterns.begin(), patterns.end(), other) == patterns.end())
+            if (!std::ranges::contains(patterns, other))
                 patterns.push_back(other);
         }
         return patterns;

@@ -319,7 +319,7 @@ private:
         m_messages += state.packets.sent;
         if (m_judged.empty() || verdict.judged.size() < m_judged.size())
             m_judged = verdict.judged;
-        const bool isRead = std::ranges::count(verdict.judged, raft::trace::Property::CommitRule) > 0;
+        const bool isRead = std::ranges::contains(verdict.judged, raft::trace::Property::CommitRule);
         const auto ifKnown = [isRead](const auto& number) {
             return number.isZero() && !isRead ? Tr::tr("unknown") : QString(of(number));
         };
@@ -330,7 +330,7 @@ private:
                      state.leader() == nullptr && !isRead ? Tr::tr("unknown") : leaderText(state),
                      ifKnown(state.highestCommit), of(state.packets.sent), of(state.violationCount)));
         const raft::check::LinearizabilitySummary& history = verdict.linearizability;
-        if (std::ranges::count(verdict.judged, raft::trace::Property::Linearizable) == 0)
+        if (!std::ranges::contains(verdict.judged, raft::trace::Property::Linearizable))
             return;
         if (verdict.byProperty.contains(raft::trace::Property::Linearizable))
             m_terminal.line(Tr::tr("Clients: the history is not linearizable."));
@@ -354,7 +354,7 @@ private:
                 Tr::tr("The nodes sent each other no messages, so Raft's rules were not judged."));
         else if (m_arguments.show.verbose)
             m_terminal.line(ui::judgedText(m_judged));
-        else if (std::ranges::count(m_judged, raft::trace::Property::CommitRule) == 0)
+        else if (!std::ranges::contains(m_judged, raft::trace::Property::CommitRule))
             m_terminal.line(Tr::tr("Some messages could not be read, so most checks were skipped."));
         m_terminal.line(m_violations > 0
                             ? Tr::tr("Safety: %n violations!", nullptr, static_cast<int>(m_violations))

@@ -157,7 +157,7 @@ Detected detectLockedApply(const Stacks& stacks, const Sighting* holder)
 Detected detectLockedWait(const Stacks& stacks, const Sighting* holder)
 {
     constexpr std::array<std::string_view, 4> waits{"send", "receive", "select", "sleep"};
-    if (holder == nullptr || std::ranges::count(waits, holder->detail) == 0
+    if (holder == nullptr || !std::ranges::contains(waits, holder->detail)
         || sendsOnApplyCh(stacks, *holder))
         return std::nullopt;
     Detection detection =

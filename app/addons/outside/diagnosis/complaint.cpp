@@ -82,8 +82,8 @@ NodeId onlyNodeIn(const std::string& message, const std::vector<NodeId>& nodes)
     std::vector<NodeId> named = nodes;
     std::erase_if(named, [&words](const NodeId& node) {
         const std::string id = node.toString();
-        return words.find(' ' + id + ' ') == std::string::npos
-            && words.find(" server " + id.substr(1) + ' ') == std::string::npos;
+        return !words.contains(' ' + id + ' ')
+            && !words.contains(" server " + id.substr(1) + ' ');
     });
     return named.size() == 1 ? named.front() : NodeId();
 }
@@ -91,7 +91,7 @@ NodeId onlyNodeIn(const std::string& message, const std::vector<NodeId>& nodes)
 Complaint parseComplaint(std::string message)
 {
     const auto phrase = std::ranges::find_if(
-        testerPhrases, [&](const auto& each) { return message.find(each.first) != std::string::npos; });
+        testerPhrases, [&](const auto& each) { return message.contains(each.first); });
     Complaint complaint{phrase == testerPhrases.end() ? Complaint::Unknown : phrase->second};
     // "one(104) failed to reach agreement". The shim may have cut off the end of a long command.
     if (constexpr std::string_view call = "one("; message.starts_with(call)) {
@@ -110,7 +110,7 @@ Complaint parseComplaint(std::string message)
             complaint.index = Index(*index);
     }
     if (complaint.kind == Complaint::WrongResult) {
-        const bool isOfCheck = message.find("\nreceived:\n") != std::string::npos;
+        const bool isOfCheck = message.contains("\nreceived:\n");
         complaint.wanted = textBetween(message, isOfCheck ? "expected:\n" : "wanted:\n", "\n");
         complaint.got = textBetween(message, isOfCheck ? "\nreceived:\n" : "\n, got\n", "\n");
     }

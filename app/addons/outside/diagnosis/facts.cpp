@@ -138,7 +138,7 @@ Sightings FactList::stacksAround(const NodeId& stuck) const
 {
     const auto isUsual = [](const Sighting* seen) {
         constexpr std::array<std::string_view, 5> usual{"cond", "receive", "select", "sleep", "rpc"};
-        return seen->what != witness::holds && std::ranges::count(usual, seen->detail) > 0;
+        return seen->what != witness::holds && std::ranges::contains(usual, seen->detail);
     };
     Sightings stacks = lastStacksOf({});
     for (const NodeId& node : m_inquiry.evidence.store.header().nodes)
@@ -429,7 +429,7 @@ void FactList::addCall(const ClerkHistory& clerks, const ClerkCall& call, std::s
 {
     const Sightings last = clerks.lastRepliesTo(call);
     for (const Sighting* reply : last | std::views::take(replies) | std::views::reverse) {
-        if (const Claim claim = toldAnswer(*reply); std::ranges::count(claims, claim) == 0)
+        if (const Claim claim = toldAnswer(*reply); !std::ranges::contains(claims, claim))
             claims.push_back(claim);
     }
     const Events events{call.returned.n};

@@ -61,7 +61,7 @@ void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst,
         }
     }
     for (const Claim& claim : finding.claims) {
-        if (std::ranges::count(answer.reasons, reasonFor(claim)) == 0
+        if (!std::ranges::contains(answer.reasons, reasonFor(claim))
             && (isFirst || (finding.isAlsoFound && (claim.hasPlace || &claim == finding.claims.data()))))
             answer.reasons.push_back(reasonFor(claim));
     }
@@ -83,7 +83,7 @@ void tellFacts(std::vector<Claim> path, const std::vector<Claim>& facts, const F
 {
     // With the facts, that many fit on a screen.
     constexpr std::size_t maxSteps = 6;
-    std::erase_if(path, [&](const Claim& step) { return std::ranges::count(facts, step) > 0; });
+    std::erase_if(path, [&](const Claim& step) { return std::ranges::contains(facts, step); });
     std::ranges::transform(std::span(path).last(std::min(path.size(), maxSteps)),
                            std::back_inserter(answer.reasons), reasonFor);
     for (const Claim& fact : facts) {
@@ -147,7 +147,7 @@ Text warningOf(const Inquiry& inquiry, const std::vector<Finding>& findings)
 {
     const std::optional<Violation>& suspected = inquiry.ledger.firstUnconfirmed;
     if (!suspected || inquiry.ledger.hasConfirmedViolation()
-        || std::ranges::count(findings, suspected->why.code, &Finding::code) > 0)
+        || std::ranges::contains(findings, suspected->why.code, &Finding::code))
         return {};
     const Story story = inquiry.evidence.narrator().tell(
         {suspected->at.n, suspected->at.t, {}, raft::trace::Violated(*suspected)});
@@ -170,13 +170,13 @@ Answer answerOrDiagnose(const Question& question, const Evidence& evidence)
                                 Ask::CommitsNothing, Ask::CannotCommit, Ask::Behind};
     const auto* node = std::get_if<NodeRef>(&question.about);
     const bool isAboutMissingNode = node != nullptr && evidence.state.node(node->node) == nullptr;
-    if (isDiagnosable(evidence.store.header()) && std::ranges::count(stalls, question.ask) > 0
+    if (isDiagnosable(evidence.store.header()) && std::ranges::contains(stalls, question.ask)
         && !isAboutMissingNode) {
         Answer diagnosis;
         diagnosis.question = question;
         answerFailure(evidence, diagnosis);
         if (question.ask == Ask::Failure
-            || std::ranges::count(diagnosis.findings, false, &Finding::isProven) > 0)
+            || std::ranges::contains(diagnosis.findings, false, &Finding::isProven))
             return diagnosis;
     }
     return answerTo(question, evidence);

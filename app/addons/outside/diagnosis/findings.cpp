@@ -19,7 +19,7 @@ Finding toFinding(const Suspicion& suspicion, bool isAlsoFound)
     const auto& [code, detection] = suspicion;
     Events events = detection.events;
     for (const Claim& claim : detection.evidence)
-        events.insert(events.end(), claim.events.begin(), claim.events.end());
+        events.append_range(claim.events);
     std::erase(events, 0U);
     std::ranges::sort(events);
     events.erase(std::unique(events.begin(), events.end()), events.end());
@@ -152,7 +152,7 @@ Diagnosis diagnose(const Inquiry& inquiry)
     const auto tell = [&](const Suspicion& suspicion, bool isAlsoFound) {
         const bool isFull = isAlsoFound
             && std::cmp_greater_equal(std::ranges::count_if(findings, &Finding::isAlsoFound), maxAlsoFound);
-        if (isFull || std::ranges::count(told, suspicion.code) > 0)
+        if (isFull || std::ranges::contains(told, suspicion.code))
             return;
         told.push_back(suspicion.code);
         addPlace(inquiry, suspicion.code, findings.emplace_back(toFinding(suspicion, isAlsoFound)));

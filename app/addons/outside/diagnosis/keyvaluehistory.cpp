@@ -22,14 +22,14 @@ bool hasLeaf(std::string_view text, std::string_view value)
     const std::string leaf = value.size() > longestLeaf
         ? "\"…" + std::string(value.substr(value.size() - longestLeaf))
         : '"' + std::string(value);
-    return value.empty() || text.find(leaf + '"') != std::string_view::npos;
+    return value.empty() || text.contains(leaf + '"');
 }
 
 // The course's replies have a field Err, as in {Err:"ErrOutOfDate"}. Two of its values stand for a result.
 bool namesError(std::string_view reply)
 {
     const bool hasError =
-        reply.find("Err:\"") != std::string_view::npos || reply.find("\"Err") != std::string_view::npos;
+        reply.contains("Err:\"") || reply.contains("\"Err");
     return hasError && !hasLeaf(reply, "OK") && !hasLeaf(reply, "ErrNoKey");
 }
 
@@ -163,7 +163,7 @@ std::optional<WrongRead> ClerkHistory::judgeAppends(const ClerkCall& read) const
         if (!isPut(write) && tally.read > tally.written)
             return WrongRead{Repeats, &read, write};
         if (!isPut(write) && tally.read == 0 && write->called > settled
-            && write->hasReturnedBefore(read.called) && read.value.find(write->value) == std::string::npos)
+            && write->hasReturnedBefore(read.called) && !read.value.contains(write->value))
             return WrongRead{Misses, &read, write};
     }
     return std::nullopt;
@@ -287,7 +287,7 @@ bool ClerkHistory::wasAnsweredWith(const ClerkCall& read, const ClerkCall& write
     return !end.empty() && std::ranges::any_of(replies, [&](const Sighting* reply) {
         const std::string_view text = replyOf(*reply);
         return requestOf(*reply) == requestOf(*replies.front())
-            && (write.kind == ClerkCall::Kind::Append ? text.find(end) != std::string_view::npos
+            && (write.kind == ClerkCall::Kind::Append ? text.contains(end)
                                                       : hasLeaf(text, write.value));
     });
 }

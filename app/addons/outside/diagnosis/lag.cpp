@@ -142,7 +142,7 @@ Suspected examinePreviousTerm(const Inquiry& inquiry, const Repair& repair)
         detection.evidence.push_back(toldSnapshot(*snapshot));
     // The monitor takes a prevLogTerm at its word, and concludes that the leader lacks the true entry.
     const Violation* lacking = inquiry.firstViolation("led-without-committed-entry");
-    if (lacking != nullptr && std::ranges::count(misnamed, lacking->at, &Rpc::sent) > 0) {
+    if (lacking != nullptr && std::ranges::contains(misnamed, lacking->at, &Rpc::sent)) {
         detection.explains = lacking->at.n;
         detection.bearing = Bearing::Instead;
     }

@@ -60,7 +60,7 @@ bool Ledger::hasConfirmedViolation() const
 bool Ledger::understandsLogs() const
 {
     return m_monitor && !firstUnreadable
-        && std::ranges::count(m_monitor->judged(), raft::trace::Property::CommitRule) > 0;
+        && std::ranges::contains(m_monitor->judged(), raft::trace::Property::CommitRule);
 }
 
 void Ledger::read(const raft::trace::Event& event)

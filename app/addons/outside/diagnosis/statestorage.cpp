@@ -75,7 +75,7 @@ bool wasNeverPersisted(const Inquiry& inquiry, const ProbedState& old, const Pro
         return change->seen->at < seen.at && seen.at < inquiry.startOf(seen.node, now.seen->at);
     };
     return inquiry.evidence.run.knows(raft::trace::Known::Persister) && change != nullptr
-        && std::ranges::count(change->unsaved, variable) > 0
+        && std::ranges::contains(change->unsaved, variable)
         && inquiry.latest(witness::persist, now.seen->node, isBetween) == nullptr;
 }
 

@@ -116,7 +116,7 @@ bool Trail::passes(const WrongStep& step) const
 bool Trail::fits(const Link& link, const WrongStep& step) const
 {
     const Part part = step.code->part;
-    if (std::ranges::count(link.parts, part) == 0 || (!link.nodes.empty() && !isAmong(link.nodes, step.node))
+    if (!std::ranges::contains(link.parts, part) || (!link.nodes.empty() && !isAmong(link.nodes, step.node))
         || step.until < link.from || (link.to && step.at > link.to))
         return false;
     // A node whose term falls goes through the terms below it a second time.
@@ -269,7 +269,7 @@ void Trail::followStandstill()
 
 void Trail::tell(Claim claim)
 {
-    if (std::ranges::count(m_steps, claim) == 0)
+    if (!std::ranges::contains(m_steps, claim))
         m_steps.push_back(std::move(claim));
 }
 

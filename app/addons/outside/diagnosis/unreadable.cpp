@@ -22,14 +22,14 @@ Suspected examineUnreadable(const Inquiry& inquiry)
     const std::string entries = unreadable->message.substr(open, unreadable->message.find("}]") + 1 - open);
     Detection detection{unreadable->from,
                         {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
-    if (entries.find(R"("Term":0})") != std::string::npos
-        || entries.find(R"("Term":0,)") != std::string::npos) {
+    if (entries.contains(R"("Term":0})")
+        || entries.contains(R"("Term":0,)")) {
         // No Start() has made the empty entry with which many labs begin their log.
-        const bool isPlaceholder = entries.substr(0, entries.find('}')).find(":null") != std::string::npos;
+        const bool isPlaceholder = entries.substr(0, entries.find('}')).contains(":null");
         return {{isPlaceholder ? Code("entries-do-not-fit") : Code("entry-without-term"), detection}};
     }
     // Where we had to guess which field is prevLogIndex, it may be our guess that does not fit.
-    const bool namesPrevious = raft::toAsciiLower(unreadable->message).find("\"pre") != std::string::npos;
+    const bool namesPrevious = raft::toAsciiLower(unreadable->message).contains("\"pre");
     const auto wasRead = [&](const Rpc& rpc) {
         return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at;
     };

@@ -37,7 +37,7 @@ std::optional<trace::Event> EntryTracker::translate(const trace::Event& event)
 // Empty if the entry needs no other name.
 std::string EntryTracker::commandFor(const NodeId& leader, const Entry& entry)
 {
-    m_isLiteral = std::ranges::find(m_waiting, entry.data, &Request::command) != m_waiting.end();
+    m_isLiteral = std::ranges::contains(m_waiting, entry.data, &Request::command);
     if (m_waiting.empty())
         m_noOps.insert(entry.data);
     if (m_isLiteral || m_noOps.contains(entry.data))

@@ -33,7 +33,7 @@ Result<std::vector<Item>> loadItems(const QStringList& paths)
             if (!read)
                 return read.error();
             const std::string name = file.completeBaseName().toStdString();
-            if (std::ranges::find(items, name, &Item::name) != items.end())
+            if (std::ranges::contains(items, name, &Item::name))
                 return Error{
                     ExamText::tr("two items are named “%1”").arg(file.completeBaseName()).toStdString()};
             items.push_back({name, std::move(*read)});
@@ -170,7 +170,7 @@ std::optional<AttemptReport> whyNotFor(const Item& item, const outside::Options&
     };
     if (program.lexicon && program.lexicon->lacksCommit
         && (asksAbout(scenario, needsCommit)
-            || toJson(scenario).find("\"leader_commit\"") != std::string::npos))
+            || toJson(scenario).contains("\"leader_commit\"")))
         return AttemptReport{Ending::Unreadable,
                              ExamText::tr("It needs leaderCommit, which Raftarium cannot find.")};
     outside::Options withDisks = program;

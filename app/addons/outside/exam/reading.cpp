@@ -31,7 +31,7 @@ void Reading::observe(const trace::Witnessed& seen)
         // Roles and logs are derived without these two fields, so they matter only to an item that asks for them.
         const bool isOptional =
             seen.text == witness::field::lastLogIndex || seen.text == witness::field::leaderCommit;
-        if (!isOptional || m_item.find('"' + seen.text + '"') != std::string::npos)
+        if (!isOptional || m_item.contains('"' + seen.text + '"'))
             m_disagreement = sentence(ExamText::tr("Raftarium may have misread %1 in the messages of %2, "
                                                    "because it does not fit that node's variables.",
                                                    "a field, a node"));

@@ -58,7 +58,7 @@ Verdict verdictOn(std::string_view itemName, const ItemResult& result)
         return Verdict::Unsafe;
     if (result.ending == Ending::Stuck || result.missed == Miss::Deadline)
         return Verdict::Stalls;
-    const bool isSafetyItem = std::ranges::find(safetyItems, itemName) != safetyItems.end();
+    const bool isSafetyItem = std::ranges::contains(safetyItems, itemName);
     return result.missed == Miss::Other && isSafetyItem ? Verdict::Unsafe : Verdict::Fails;
 }
 

@@ -437,9 +437,9 @@ Message Dialect::readReply(const Request& request, const QString& type, const QJ
         addNumbers(fields, method->reply, body);
         if (const auto& answer = method->reply.answer; answer && !fields.find(answerNames).isBool()) {
             const QJsonValue value = valueAt(body, answer->path);
-            const bool isYes = std::ranges::count(answer->yes, value) > 0;
+            const bool isYes = std::ranges::contains(answer->yes, value);
             // A value that the rehearsal has not shown might mean success too, so it is only a doubtful rejection.
-            const bool isDoubtful = !isVote && !isYes && std::ranges::count(answer->no, value) == 0;
+            const bool isDoubtful = !isVote && !isYes && !std::ranges::contains(answer->no, value);
             if (answer->path.size() == 1)
                 fields.ignore(answer->path.first());
             fields.add({{}, lettersOf(QLatin1String(*answerNames.begin())), isYes || isDoubtful}, true);

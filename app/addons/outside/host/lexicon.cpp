@@ -110,7 +110,7 @@ std::optional<Lexicon::Answer> learnAnswer(const std::vector<Evidence>& evidence
         Lexicon::Answer answer{path, {}, {}};
         for (const Evidence& each : evidence) {
             std::vector<QJsonValue>& values = each.truth != 0 ? answer.yes : answer.no;
-            if (QJsonValue value = valueAt(each.body, path); std::ranges::count(values, value) == 0)
+            if (QJsonValue value = valueAt(each.body, path); !std::ranges::contains(values, value))
                 values.push_back(std::move(value));
         }
         if (answer.yes.empty() || answer.no.empty() || answer.yes.size() > maxWaysToAgree

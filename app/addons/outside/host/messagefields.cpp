@@ -202,7 +202,7 @@ void MessageFields::inferRequest(Request kind, qint64 sender)
             addLeaves(outer->value.toObject(), outer->plain, inner);
             *outer = {outer->name, QStringLiteral("ignore"), {}, true};
         }
-        m_fields.insert(m_fields.end(), inner.begin(), inner.end());
+        m_fields.append_range(inner);
     };
     if (kind == Request::Append) {
         unpack(holdsEntries);

@@ -46,7 +46,7 @@ QString misplacedOption(const QCommandLineParser& parser, raft::outside::Kind ki
     const std::vector<Option> allowed = optionsOf({{}, {}, {}, {}, {outsideOptions(kind)}});
     for (const Option& option : optionsOf({{}, {}, {}, {}, {outsideOptions()}})) {
         if (parser.optionNames().contains(option.name)
-            && std::ranges::find(allowed, option.name, &Option::name) == allowed.end())
+            && !std::ranges::contains(allowed, option.name, &Option::name))
             return Tr::tr("--%1 does not apply to this kind of cluster").arg(option.name);
     }
     return {};
