@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <cassert>
+#include <expected>
 #include <string>
-#include <utility>
-#include <variant>
 
 namespace raft {
 
@@ -12,6 +10,13 @@ namespace raft {
 struct Error {
     std::string message;
     friend bool operator==(const Error&, const Error&) = default;
+
+    // A function that returns a Result can return an Error as it is.
+    template <class T>
+    operator std::expected<T, Error>() const
+    {
+        return std::unexpected(*this);
+    }
 };
 
 struct Ok {
@@ -20,22 +25,6 @@ struct Ok {
 
 // A value, or the reason why there is none.
 template <class T = Ok>
-class [[nodiscard]] Result {
-public:
-    Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
-
-    explicit operator bool() const { return m_state.index() == 0; }
-    T& value() { assert(*this); return std::get<0>(m_state); }
-    const T& value() const { assert(*this); return std::get<0>(m_state); }
-    const Error& error() const { assert(!*this); return std::get<1>(m_state); }
-    T& operator*() { return value(); }
-    const T& operator*() const { return value(); }
-    T* operator->() { return &value(); }
-    const T* operator->() const { return &value(); }
-
-private:
-    std::variant<T, Error> m_state;
-};
+using Result = std::expected<T, Error>;
 
 } // namespace raft

@@ -190,9 +190,7 @@ std::optional<Claim> adviceFor(const Evidence& evidence, Symptom symptom,
         return *cluster::commandFromTrace(commandsOf(cure.suspects).front());
     };
     const cluster::Command first = firstOf(proof.cures.front());
-    const bool isOfNode = std::holds_alternative<command::StartNode>(first)
-        || std::holds_alternative<command::ResumeNode>(first)
-        || std::holds_alternative<command::TimeOutNode>(first);
+    const bool isOfNode = holdsAny<command::StartNode, command::ResumeNode, command::TimeOutNode>(first);
     Remedies remedies;
     for (const Proof::Cure& cure : proof.cures) {
         if (remedies.empty() || (isOfNode && firstOf(cure).index() == first.index()))
@@ -205,8 +203,10 @@ Text remedyWords(const Evidence& evidence, const Remedies& remedies)
 {
     RemedyWriter writer{evidence};
     for (const std::vector<std::string>& commands : remedies) {
-        for (const std::string& json : commands)
-            visitSealed(writer, *cluster::commandFromTrace(json));
+        for (const std::string& json : commands) {
+            const Result<cluster::Command> command = cluster::commandFromTrace(json);
+            visitSealed(writer, *command);
+        }
     }
     return writer.words(remedies.size() > 1);
 }
