@@ -57,13 +57,13 @@ bool isFileOfNode(const std::string& path)
         && file.open(QIODevice::ReadOnly) && file.read(15) == "SQLite format 3";
 }
 
+} // namespace
+
 int reportFileProblem(const raft::Error& error, int code)
 {
     Terminal::problem(QString::fromStdString(error.message));
     return code;
 }
-
-} // namespace
 
 Option forceOption()
 {

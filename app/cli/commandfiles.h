@@ -69,4 +69,6 @@ private:
     bool m_createsDirectory = false; // an output may be inside it, and cannot be tried yet
 };
 
+int reportFileProblem(const raft::Error& error, int code); // Prints the error, and returns the exit code.
+
 } // namespace cli

@@ -24,11 +24,6 @@ struct ExportTr {
     Q_DECLARE_TR_FUNCTIONS(cli::exports)
 };
 
-QString text(std::string_view words)
-{
-    return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));
-}
-
 QStringList formatNames()
 {
     return extensions().exportFormats + QStringList(QStringLiteral("html"));
@@ -38,12 +33,6 @@ int wrong(const QString& problem)
 {
     Terminal::problem(problem);
     return 2;
-}
-
-int failed(const raft::Error& error)
-{
-    Terminal::problem(QString::fromStdString(error.message));
-    return 3;
 }
 
 raft::Result<> readRange(const QString& from, const QString& to, ExportJob& range)
@@ -70,9 +59,9 @@ int exportPage(const ExportJob& job)
     app::Progress progress(ExportTr::tr("Exporting"));
     const auto loaded = raft::scenario::loadRun(job.recording, progress.callback());
     if (!loaded)
-        return failed(loaded.error());
+        return reportFileProblem(loaded.error(), 3);
     if (!loaded->remark.empty())
-        Terminal::problem(text(loaded->remark));
+        Terminal::problem(QString::fromUtf8(loaded->remark));
     app::page::Options options;
     options.title = QFileInfo(job.recording).fileName().toStdString();
     options.from = job.from;
@@ -80,7 +69,7 @@ int exportPage(const ExportJob& job)
     options.progress = progress.callback();
     const auto page = app::page::ofRun(*loaded->store, options);
     const auto written = page ? raft::files::writeFile(job.out, *page) : page.error();
-    return written ? 0 : failed(written.error());
+    return written ? 0 : reportFileProblem(written.error(), 3);
 }
 
 } // namespace
@@ -105,16 +94,16 @@ int runExport(const QStringList& arguments)
 {
     app::CommandLine parser(traceExportUsage());
     if (const auto read = parser.read(arguments); !read)
-        return wrong(text(read.error().message));
+        return wrong(QString::fromUtf8(read.error().message));
     const QStringList words = parser.words();
     if (words.size() != 1)
         return wrong(ExportTr::tr("expected “trace export --format NAME FILE -o OUT”"));
     const auto name = parser.choice(QStringLiteral("format"));
     if (!name)
-        return wrong(text(name.error().message));
+        return wrong(QString::fromUtf8(name.error().message));
     ExportJob job{.recording = words[0], .format = *name, .out = parser.value(QStringLiteral("out")).toStdString()};
     if (const auto read = readRange(parser.value(QStringLiteral("from")), parser.value(QStringLiteral("to")), job); !read)
-        return wrong(text(read.error().message));
+        return wrong(QString::fromUtf8(read.error().message));
     CommandFiles files(isForced(parser));
     files.recognizeInputs([](const ExistingFile& file) { return file.kind == FileKind::Recording; });
     files.addInput(words[0].toStdString());

@@ -18,6 +18,8 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <ranges>
+
 namespace cli {
 
 namespace {
@@ -39,12 +41,8 @@ QJsonArray namesJson(const position::Nodes& nodes)
 
 QStringList sentencesOf(const raft::TextList& texts)
 {
-    QStringList sentences;
-    for (const raft::Text& text : texts) {
-        if (!text.isEmpty())
-            sentences << text;
-    }
-    return sentences;
+    return texts | std::views::filter([](const raft::Text& text) { return !text.isEmpty(); })
+        | std::ranges::to<QStringList>();
 }
 
 QStringList reasonsOf(const position::EntryFate& told)

@@ -29,9 +29,7 @@ namespace {
 
 Command isolating(const NodeId& name, const ClusterState& state)
 {
-    std::vector<NodeId> rest;
-    for (const raft::trace::NodeState& each : state.nodes)
-        rest.push_back(each.id);
+    std::vector<NodeId> rest = state.nodeIds();
     const NodeId id = raft::cluster::exactName(name, rest);
     if (std::erase(rest, id) == 0) // a selector, which the cluster resolves
         rest = {NodeId("others")};
@@ -160,10 +158,7 @@ Result<std::vector<Timed>> parseScheduled(const Verb& verb, const QString& text,
 {
     if (verb.name == "rule" || verb.name == "tune")
         return parseForNodes(verb, text, tunesSingleNodes);
-    const Result<Timed> one = parseWithTiming(verb, text);
-    if (!one)
-        return one.error();
-    return std::vector{*one};
+    return parseWithTiming(verb, text).transform([](const Timed& one) { return std::vector{one}; });
 }
 
 } // namespace cli

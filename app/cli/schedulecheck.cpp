@@ -13,6 +13,7 @@
 #include "raftcore/scenario/director.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace cli {
@@ -72,9 +73,8 @@ Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& know
 Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::vector<NodeId>& nodes, const raft::trace::DataCenters& centers,
                                const std::vector<raft::cluster::Planned>& planned)
 {
-    std::vector<Command> plannedCommands;
-    for (const raft::cluster::Planned& each : planned)
-        plannedCommands.push_back(each.command);
+    const auto plannedCommands = planned | std::views::transform(&raft::cluster::Planned::command)
+        | std::ranges::to<std::vector<Command>>();
     raft::trace::Header header;
     header.nodes = withAdded(nodes, plannedCommands);
     const raft::trace::ClusterState state(header);

@@ -50,7 +50,7 @@ QString fates(const PacketFates& packets)
 {
     QStringList lost;
     for (const auto& [cause, count] : packets.lost)
-        lost << QStringLiteral("%1 %2").arg(QString::fromUtf8(raft::toString(cause).data(), static_cast<qsizetype>(raft::toString(cause).size())), text::of(count));
+        lost << QStringLiteral("%1 %2").arg(QString::fromUtf8(raft::toString(cause)), text::of(count));
     const QString sums = StatsTr::tr("%1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
                              .arg(text::of(packets.sent), text::of(packets.copies), text::of(packets.delivered), text::of(packets.lostTotal()),
                                   text::of(packets.inFlight()));
@@ -75,7 +75,7 @@ QJsonObject asJson(const PacketFates& packets)
 {
     QJsonObject lost;
     for (const auto& [cause, count] : packets.lost)
-        lost.insert(QString::fromUtf8(raft::toString(cause).data(), static_cast<qsizetype>(raft::toString(cause).size())), static_cast<qint64>(count));
+        lost.insert(QString::fromUtf8(raft::toString(cause)), static_cast<qint64>(count));
     return {{QStringLiteral("sent"), static_cast<qint64>(packets.sent)},
             {QStringLiteral("copies"), static_cast<qint64>(packets.copies)},
             {QStringLiteral("delivered"), static_cast<qint64>(packets.delivered)},
@@ -192,10 +192,10 @@ QString toJson(const raft::index::RunIndex& run, raft::Duration deadline, LogClo
     for (const auto& [kind, count] : s.eventsByKind)
         kinds.insert(QString::fromStdString(kind), static_cast<qint64>(count));
     for (const auto& [kind, fates] : s.packetsByKind)
-        packets.insert(QString::fromUtf8(raft::toString(kind).data(), static_cast<qsizetype>(raft::toString(kind).size())), asJson(fates));
+        packets.insert(QString::fromUtf8(raft::toString(kind)), asJson(fates));
     QJsonObject reads;
     for (const auto& [mode, count] : s.reads)
-        reads.insert(QString::fromUtf8(raft::toString(mode).data(), static_cast<qsizetype>(raft::toString(mode).size())), static_cast<qint64>(count));
+        reads.insert(QString::fromUtf8(raft::toString(mode)), static_cast<qint64>(count));
     QJsonArray reigns, nodes, rulesOff;
     for (const std::string& name : s.rulesOff)
         rulesOff.append(QString::fromStdString(name));

@@ -57,8 +57,7 @@ bool Terminal::isShown(const Event& event) const
     const auto* sent = std::get_if<PacketSent>(&event.body);
     if (m_verbose || (sent != nullptr && isResent(sent->msg))) // Without the resend, a lost request would seem to arrive.
         return true;
-    const bool isPacket = std::holds_alternative<PacketSent>(event.body) || std::holds_alternative<PacketDelivered>(event.body)
-                          || std::holds_alternative<PacketDuplicated>(event.body);
+    const bool isPacket = raft::holdsAny<PacketSent, PacketDelivered, PacketDuplicated>(event.body);
     return !isPacket && m_narrator.weightOf(event) != ui::Weight::Detail
            && m_narrator.categoryOf(event) != ui::Category::Heartbeats;
 }

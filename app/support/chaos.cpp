@@ -2,6 +2,7 @@
 #include "app/support/chaos.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace app {
 
@@ -72,11 +73,9 @@ std::optional<Command> Chaos::harm(const raft::trace::ClusterState& state)
             return command::CutLink{node, other, true};
         break;
     case 4: {
-        std::vector<NodeId> rest;
-        for (const raft::trace::NodeState& n : state.nodes) {
-            if (n.id != node)
-                rest.push_back(n.id);
-        }
+        const auto rest = state.nodes
+            | std::views::filter([&](const raft::trace::NodeState& n) { return n.id != node; })
+            | std::views::transform(&raft::trace::NodeState::id) | std::ranges::to<std::vector>();
         return command::Inflict{fault::Partition{"isolate", {{node}, rest}}};
     }
     case 5: return command::Inflict{fault::Loss{{}, {}, 10'000 + draw(200'000)}};

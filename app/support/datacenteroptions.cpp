@@ -58,10 +58,9 @@ Result<DataCenterDelay> parseDataCenterDelay(const QString& text)
             CenterTr::tr("“%1” is not a delay between data centers: expected 35ms, or 35ms,between=east+west")
                 .arg(text)
                 .toStdString()};
-    const Result<raft::Duration> delay = parseDuration(parts.captured(1));
-    if (!delay)
-        return delay.error();
-    return DataCenterDelay{*delay, between};
+    return parseDuration(parts.captured(1)).transform([&](raft::Duration delay) {
+        return DataCenterDelay{delay, between};
+    });
 }
 
 } // namespace

@@ -18,8 +18,7 @@ bool isFixedNode(const NodeId& id) { return !id.isEmpty() && id.view() != "leade
 // Certainly not done, but only for the moment: another node, or a later one, may do it.
 bool isForTheMoment(const Why& why)
 {
-    return std::holds_alternative<why::NoLeader>(why) || std::holds_alternative<why::NodeDown>(why) ||
-        std::holds_alternative<why::NodeStopped>(why) || std::holds_alternative<why::Transferring>(why);
+    return holdsAny<why::NoLeader, why::NodeDown, why::NodeStopped, why::Transferring>(why);
 }
 
 } // namespace

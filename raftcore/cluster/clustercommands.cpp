@@ -472,8 +472,7 @@ Result<Ok> ClusterCore::healAll()
     }
     const FaultList::Map faults = m_faults.all();
     for (const auto& [id, fault] : faults) {
-        const bool isOfNode = std::holds_alternative<trace::fault::Down>(fault) ||
-            std::holds_alternative<trace::fault::Pause>(fault);
+        const bool isOfNode = holdsAny<trace::fault::Down, trace::fault::Pause>(fault);
         if (!isOfNode)
             endFault(id);
     }

@@ -18,9 +18,8 @@ namespace {
 // What a world outside answers when it likes: how much of it comes, and when, is no part of the cluster's own order.
 bool isOfTheWorld(const Item& item)
 {
-    return std::holds_alternative<item::PacketAtNetwork>(item) || std::holds_alternative<item::PacketAtNode>(item) ||
-        std::holds_alternative<item::DiskDone>(item) || std::holds_alternative<item::DiskBroke>(item) ||
-        std::holds_alternative<item::DiskOpened>(item);
+    return holdsAny<item::PacketAtNetwork, item::PacketAtNode, item::DiskDone, item::DiskBroke,
+                    item::DiskOpened>(item);
 }
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "raftcore/wire/encoder.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::cluster {
 
@@ -18,12 +19,9 @@ namespace {
 // Those that are off by default and wanted: a cluster begins without them, and is told to add them (`firstCommands`).
 std::vector<Rule> addedRules(const RuleBook& wanted)
 {
-    std::vector<Rule> added;
-    for (const RuleInfo& info : allRules()) {
-        if (!info.onByDefault && wanted.isOn(info.rule))
-            added.push_back(info.rule);
-    }
-    return added;
+    return allRules()
+        | std::views::filter([&](const RuleInfo& info) { return !info.onByDefault && wanted.isOn(info.rule); })
+        | std::views::transform(&RuleInfo::rule) | std::ranges::to<std::vector<Rule>>();
 }
 
 // The options may name nodes in any letter case.
@@ -118,10 +116,8 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
 
 std::vector<Command> firstCommands(const RuleBook& rules)
 {
-    std::vector<Command> commands;
-    for (const Rule rule : addedRules(rules))
-        commands.emplace_back(command::SetRule{rule, true});
-    return commands;
+    return addedRules(rules) | std::views::transform([](const Rule rule) { return command::SetRule{rule, true}; })
+        | std::ranges::to<std::vector<Command>>();
 }
 
 Duration usualRequestTimeout(const RaftTuning& tuning)

@@ -14,26 +14,21 @@ namespace raft::cluster {
 
 namespace {
 
-Error refusalOf(const Text& words)
-{
-    return {words.toStdString()};
-}
-
 Result<Ok> checkDelay(trace::DataCenterDelay& pair, const trace::DataCenters& centers)
 {
     if (pair.delay < Duration::zero() || pair.delay > LinkConditions::longestDelay)
-        return refusalOf(translate("Cluster", "A delay must be between 0 and one hour."));
+        return Error{translate("Cluster", "A delay must be between 0 and one hour.")};
     if (centers.isEmpty())
-        return refusalOf(translate("Cluster", "There is a delay between data centers, but no data center."));
+        return Error{translate("Cluster", "There is a delay between data centers, but no data center.")};
     for (NodeId& name : pair.between) {
         const trace::DataCenter* center = centers.named(name);
         if (center == nullptr)
-            return refusalOf(
-                translate("Cluster", "There is no data center %1 in this cluster.").arg(name.view()));
+            return Error{
+                translate("Cluster", "There is no data center %1 in this cluster.").arg(name.view())};
         name = center->name;
     }
     if (!pair.between.empty() && (pair.between.size() != 2 || pair.between[0] == pair.between[1]))
-        return refusalOf(translate("Cluster", "A delay must be between two different data centers."));
+        return Error{translate("Cluster", "A delay must be between two different data centers.")};
     return Ok{};
 }
 
@@ -53,36 +48,35 @@ bool isDataCenterName(std::string_view name, const std::vector<NodeId>& nodes)
 
 Error badDataCenterName(std::string_view name)
 {
-    return refusalOf(translate("Cluster",
-                               "“%1” cannot be the name of a data center. Use up to 15 letters, digits and "
-                               "hyphens, such as us-east, that name no node or role.")
-                         .arg(name));
+    return Error{translate("Cluster",
+                           "“%1” cannot be the name of a data center. Use up to 15 letters, digits and "
+                           "hyphens, such as us-east, that name no node or role.")
+                     .arg(name)};
 }
 
 Result<trace::DataCenters> checkDataCenters(trace::DataCenters centers, const std::vector<NodeId>& nodes)
 {
     constexpr std::size_t most = trace::DataCenters::maxCount;
     if (centers.all.size() > most || centers.delays.size() > most * most)
-        return refusalOf(
+        return Error{
             translate("Cluster", "A cluster can have at most %1 data centers, with one delay for each pair.")
-                .arg(most));
+                .arg(most)};
     std::set<NodeId> placed;
     for (trace::DataCenter& center : centers.all) {
         if (!isDataCenterName(center.name.view(), nodes))
             return badDataCenterName(center.name.view());
         if (centers.named(center.name) != &center)
-            return refusalOf(
-                translate("Cluster", "Two data centers have the name %1.").arg(center.name.view()));
+            return Error{translate("Cluster", "Two data centers have the name %1.").arg(center.name.view())};
         if (center.nodes.empty())
-            return refusalOf(translate("Cluster", "The data center %1 has no node.").arg(center.name.view()));
+            return Error{translate("Cluster", "The data center %1 has no node.").arg(center.name.view())};
         for (NodeId& node : center.nodes) {
             node = exactName(node, nodes);
             if (!std::ranges::contains(nodes, node))
                 return text::unknownNode(node);
             if (!placed.insert(node).second)
-                return refusalOf(
+                return Error{
                     translate("Cluster", "%1 is listed twice. A node can be in only one data center.")
-                        .arg(node.view()));
+                        .arg(node.view())};
         }
     }
     for (trace::DataCenterDelay& pair : centers.delays) {

@@ -14,16 +14,15 @@ constexpr Duration shortestRepeat{1'000};
 // These faults happen in an instant, and leave their node down.
 bool replacesDiskContents(const trace::Fault& fault)
 {
-    return std::holds_alternative<trace::fault::Wipe>(fault)
-        || std::holds_alternative<trace::fault::RollBack>(fault);
+    return holdsAny<trace::fault::Wipe, trace::fault::RollBack>(fault);
 }
 
 // Such a fault is used up, or leaves a node for somebody else to restart, so it can repeat without a duration.
 bool strikesOnce(const trace::Fault& fault)
 {
     const auto* rule = std::get_if<trace::fault::PacketRule>(&fault);
-    return replacesDiskContents(fault) || std::holds_alternative<trace::fault::Down>(fault)
-        || std::holds_alternative<trace::fault::CrashAt>(fault) || (rule != nullptr && rule->count > 0);
+    return replacesDiskContents(fault) || holdsAny<trace::fault::Down, trace::fault::CrashAt>(fault)
+        || (rule != nullptr && rule->count > 0);
 }
 
 } // namespace

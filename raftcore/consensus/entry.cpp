@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/entry.h"
 
-#include "raftcore/consensus/names.h"
+#include "raftcore/consensus/wordtable.h"
 
 #include <algorithm>
 
@@ -9,21 +9,18 @@ namespace raft {
 
 namespace {
 
-constexpr Names<EntryType, 4> typeNames{{{{EntryType::Command, "command"},
-                                          {EntryType::NoOp, "noop"},
-                                          {EntryType::Configuration, "configuration"},
-                                          {EntryType::Session, "session"}}}};
+constexpr std::array<std::string_view, 4> typeNames{"command", "noop", "configuration", "session"};
 
 } // namespace
 
 std::string_view toString(EntryType type)
 {
-    return typeNames.nameOf(type);
+    return nameOf(typeNames, type);
 }
 
 std::optional<EntryType> entryTypeFromString(std::string_view text)
 {
-    return typeNames.valueOf(text);
+    return valueOf<EntryType>(typeNames, text);
 }
 
 bool sameEntries(const Entries& a, const Entries& b)

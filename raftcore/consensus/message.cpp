@@ -1,28 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/message.h"
 
-#include "raftcore/consensus/names.h"
+#include "raftcore/consensus/wordtable.h"
 #include "raftcore/consensus/snapshot.h"
 
 namespace raft {
 
 namespace {
 
-constexpr Names<MessageKind, 15> kindNames{{{{MessageKind::RequestVote, "RequestVote"},
-                                            {MessageKind::VoteAccepted, "VoteAccepted"},
-                                            {MessageKind::VoteRejected, "VoteRejected"},
-                                            {MessageKind::AppendEntries, "AppendEntries"},
-                                            {MessageKind::Heartbeat, "Heartbeat"},
-                                            {MessageKind::EntriesAccepted, "EntriesAccepted"},
-                                            {MessageKind::EntriesRejected, "EntriesRejected"},
-                                            {MessageKind::InstallSnapshot, "InstallSnapshot"},
-                                            {MessageKind::SnapshotReceived, "SnapshotReceived"},
-                                            {MessageKind::TimeoutNow, "TimeoutNow"},
-                                            {MessageKind::Forward, "Forward"},
-                                            {MessageKind::ForwardResult, "ForwardResult"},
-                                            {MessageKind::PreVote, "PreVote"},
-                                            {MessageKind::PreVoteAccepted, "PreVoteAccepted"},
-                                            {MessageKind::PreVoteRejected, "PreVoteRejected"}}}};
+constexpr std::array<std::string_view, 15> kindNames{
+    "RequestVote", "VoteAccepted", "VoteRejected", "AppendEntries", "Heartbeat", "EntriesAccepted", "EntriesRejected",
+    "InstallSnapshot", "SnapshotReceived", "TimeoutNow", "Forward", "ForwardResult", "PreVote", "PreVoteAccepted",
+    "PreVoteRejected"};
 
 // One for each alternative; a Message and a RaftMessage are named alike.
 struct KindOf {
@@ -84,12 +73,12 @@ MessageKind kindOf(const M& message)
 
 std::string_view toString(MessageKind kind)
 {
-    return kindNames.nameOf(kind);
+    return nameOf(kindNames, kind);
 }
 
 std::optional<MessageKind> messageKindFromString(std::string_view text)
 {
-    return kindNames.valueOf(text);
+    return valueOf<MessageKind>(kindNames, text);
 }
 
 std::string_view wireType(const Message& message)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/observation.h"
 
-#include "raftcore/consensus/names.h"
+#include "raftcore/consensus/wordtable.h"
 
 namespace raft {
 
@@ -11,53 +11,41 @@ using Snap = SnapshotNoted::What;
 using Transfer = TransferChanged::What;
 using Members = MembersChanging::What;
 
-constexpr Names<Snap, 3> snapshotNames{
-    {{{Snap::Taken, "taken"}, {Snap::Sending, "sending"}, {Snap::Installed, "installed"}}}};
-constexpr Names<Transfer, 5> transferNames{{{{Transfer::Begun, "begun"},
-                                             {Transfer::TimeoutNow, "timeout-now"},
-                                             {Transfer::Done, "done"},
-                                             {Transfer::GivenUp, "given-up"},
-                                             {Transfer::Refused, "refused"}}}};
-constexpr Names<Members, 9> membersNames{{{{Members::CatchingUp, "catching-up"},
-                                           {Members::Round, "round"},
-                                           {Members::CaughtUp, "caught-up"},
-                                           {Members::Joint, "joint"},
-                                           {Members::Single, "single"},
-                                           {Members::Final, "final"},
-                                           {Members::Done, "done"},
-                                           {Members::GivenUp, "given-up"},
-                                           {Members::Refused, "refused"}}}};
+constexpr std::array<std::string_view, 3> snapshotNames{"taken", "sending", "installed"};
+constexpr std::array<std::string_view, 5> transferNames{"begun", "timeout-now", "done", "given-up", "refused"};
+constexpr std::array<std::string_view, 9> membersNames{
+    "catching-up", "round", "caught-up", "joint", "single", "final", "done", "given-up", "refused"};
 
 } // namespace
 
 std::string_view toString(SnapshotNoted::What what)
 {
-    return snapshotNames.nameOf(what);
+    return nameOf(snapshotNames, what);
 }
 
 std::string_view toString(TransferChanged::What what)
 {
-    return transferNames.nameOf(what);
+    return nameOf(transferNames, what);
 }
 
 std::string_view toString(MembersChanging::What what)
 {
-    return membersNames.nameOf(what);
+    return nameOf(membersNames, what);
 }
 
 std::optional<SnapshotNoted::What> snapshotWhatFromString(std::string_view text)
 {
-    return snapshotNames.valueOf(text);
+    return valueOf<Snap>(snapshotNames, text);
 }
 
 std::optional<TransferChanged::What> transferWhatFromString(std::string_view text)
 {
-    return transferNames.valueOf(text);
+    return valueOf<Transfer>(transferNames, text);
 }
 
 std::optional<MembersChanging::What> membersWhatFromString(std::string_view text)
 {
-    return membersNames.valueOf(text);
+    return valueOf<Members>(membersNames, text);
 }
 
 } // namespace raft

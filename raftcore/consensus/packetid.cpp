@@ -4,6 +4,8 @@
 #include <array>
 #include <charconv>
 
+#include "raftcore/consensus/wordtable.h"
+
 namespace raft {
 
 namespace {
@@ -12,16 +14,6 @@ constexpr std::array<std::string_view, 13> lossCauses{
     "cut",      "cut-in-flight", "rule",       "loss",    "corrupt",  "queue-full", "receiver-down",
     "inbox-full", "stale-disk",  "too-big",    "rejected", "kernel",  "by-hand"};
 constexpr std::array<std::string_view, 3> places{"link", "gate", "inbox"};
-
-template <class Enum, std::size_t N>
-std::optional<Enum> find(const std::array<std::string_view, N>& names, std::string_view text)
-{
-    for (std::size_t i = 0; i < N; ++i) {
-        if (names[i] == text)
-            return static_cast<Enum>(i);
-    }
-    return std::nullopt;
-}
 
 } // namespace
 
@@ -59,12 +51,12 @@ std::string_view toString(PacketPlace place)
 
 std::optional<LossCause> lossCauseFromString(std::string_view text)
 {
-    return find<LossCause>(lossCauses, text);
+    return valueOf<LossCause>(lossCauses, text);
 }
 
 std::optional<PacketPlace> packetPlaceFromString(std::string_view text)
 {
-    return find<PacketPlace>(places, text);
+    return valueOf<PacketPlace>(places, text);
 }
 
 } // namespace raft

@@ -77,9 +77,8 @@ QuorumState Raft::stateOf(const Ballot& ballot) const
     const QuorumState state = quorumState(configuration(), answerOf, votesNeeded());
     if (state == QuorumState::Won || ballot.abstentions.empty())
         return state;
-    const QuorumState withAbstentions = recoveryQuorum(answerOf, [&](const NodeId& voter) {
-        return std::ranges::contains(ballot.abstentions, voter);
-    });
+    const QuorumState withAbstentions = recoveryQuorum(
+        answerOf, [&](const NodeId& voter) { return std::ranges::contains(ballot.abstentions, voter); });
     return withAbstentions == QuorumState::Lost ? state : withAbstentions;
 }
 

@@ -1,70 +1,57 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/types.h"
 
-#include "raftcore/consensus/names.h"
+#include "raftcore/consensus/wordtable.h"
 
 namespace raft {
 
 namespace {
 
-constexpr Names<Role, 5> roleNames{{{{Role::Follower, "follower"},
-                                     {Role::PreCandidate, "precandidate"},
-                                     {Role::Candidate, "candidate"},
-                                     {Role::Leader, "leader"},
-                                     {Role::Learner, "learner"}}}};
-constexpr Names<Timer, 5> timerNames{{{{Timer::Election, "election"},
-                                       {Timer::Heartbeat, "heartbeat"},
-                                       {Timer::Quorum, "quorum"},
-                                       {Timer::Transfer, "transfer"},
-                                       {Timer::Request, "request"}}}};
-constexpr Names<ReadMode, 4> readModeNames{{{{ReadMode::Log, "log"},
-                                             {ReadMode::ReadIndex, "read-index"},
-                                             {ReadMode::Lease, "lease"},
-                                             {ReadMode::Local, "local"}}}};
-constexpr Names<ProgressState, 3> progressNames{{{{ProgressState::Probe, "probe"},
-                                                  {ProgressState::Replicate, "replicate"},
-                                                  {ProgressState::Snapshot, "snapshot"}}}};
+constexpr std::array<std::string_view, 5> roleNames{"follower", "precandidate", "candidate", "leader", "learner"};
+constexpr std::array<std::string_view, 5> timerNames{"election", "heartbeat", "quorum", "transfer", "request"};
+constexpr std::array<std::string_view, 4> readModeNames{"log", "read-index", "lease", "local"};
+constexpr std::array<std::string_view, 3> progressNames{"probe", "replicate", "snapshot"};
 
 } // namespace
 
 std::string_view toString(Role role)
 {
-    return roleNames.nameOf(role);
+    return nameOf(roleNames, role);
 }
 
 std::string_view toString(Timer timer)
 {
-    return timerNames.nameOf(timer);
+    return nameOf(timerNames, timer);
 }
 
 std::string_view toString(ReadMode mode)
 {
-    return readModeNames.nameOf(mode);
+    return nameOf(readModeNames, mode);
 }
 
 std::optional<ReadMode> readModeFromString(std::string_view text)
 {
-    return readModeNames.valueOf(text);
+    return valueOf<ReadMode>(readModeNames, text);
 }
 
 std::string_view toString(ProgressState state)
 {
-    return progressNames.nameOf(state);
+    return nameOf(progressNames, state);
 }
 
 std::optional<Role> roleFromString(std::string_view text)
 {
-    return roleNames.valueOf(text);
+    return valueOf<Role>(roleNames, text);
 }
 
 std::optional<Timer> timerFromString(std::string_view text)
 {
-    return timerNames.valueOf(text);
+    return valueOf<Timer>(timerNames, text);
 }
 
 std::optional<ProgressState> progressStateFromString(std::string_view text)
 {
-    return progressNames.valueOf(text);
+    return valueOf<ProgressState>(progressNames, text);
 }
 
 } // namespace raft

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 
 namespace raft {
 
@@ -62,8 +63,7 @@ public:
             m_bytes[i] = name[i];
         m_bytes[maxSize] = static_cast<char>(name.size() > maxSize ? maxSize | tooLong : n);
     }
-    // Appends, since GCC 12 takes a literal + std::to_string() for overlapping memory at -O3.
-    static NodeId numbered(std::uint64_t number) { return NodeId(std::string("S").append(std::to_string(number))); }
+    static NodeId numbered(std::uint64_t number) { return NodeId("S" + std::to_string(number)); }
     // A name of 1 to 15 printable ASCII characters without quotes, backslashes or blanks.
     static constexpr std::optional<NodeId> parse(std::string_view name)
     {
@@ -111,13 +111,7 @@ private:
     {
         static_assert(std::endian::native == std::endian::little || std::endian::native == std::endian::big);
         const auto words = std::bit_cast<Words>(m_bytes);
-        return std::endian::native == std::endian::big ? words : Words{reversed(words[0]), reversed(words[1])};
-    }
-    static constexpr std::uint64_t reversed(std::uint64_t word)
-    {
-        word = (word >> 32U) | (word << 32U);
-        word = ((word >> 16U) & 0x0000'ffff'0000'ffffU) | ((word & 0x0000'ffff'0000'ffffU) << 16U);
-        return ((word >> 8U) & 0x00ff'00ff'00ff'00ffU) | ((word & 0x00ff'00ff'00ff'00ffU) << 8U);
+        return std::endian::native == std::endian::big ? words : Words{std::byteswap(words[0]), std::byteswap(words[1])};
     }
 
     std::array<char, maxSize + 1> m_bytes{};
@@ -150,8 +144,12 @@ template <class... Fs>
 struct Overloaded : Fs... {
     using Fs::operator()...;
 };
-template <class... Fs>
-Overloaded(Fs...) -> Overloaded<Fs...>;
+
+template <class... Kinds>
+bool holdsAny(const auto& variant)
+{
+    return (std::holds_alternative<Kinds>(variant) || ...);
+}
 
 } // namespace raft
 

@@ -3,6 +3,7 @@
 #include "raftcore/network/network.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 // What is done to a network from outside: to single packets by hand, and to what all of a link meet.
@@ -219,10 +220,8 @@ bool Network::hasRule(std::uint64_t id) const
 
 std::vector<std::uint64_t> Network::rules() const
 {
-    std::vector<std::uint64_t> ids;
-    for (const ActiveRule& active : m_rules)
-        ids.push_back(active.rule.id);
-    return ids;
+    return m_rules | std::views::transform([](const ActiveRule& active) { return active.rule.id; })
+        | std::ranges::to<std::vector<std::uint64_t>>();
 }
 
 bool Network::asksForParties() const

@@ -7,24 +7,19 @@ namespace raft {
 
 namespace {
 
-bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
 bool belongs(const NodeId& node, PacketRule::Party party, const std::vector<NodeId>& listed, const Parties& parties)
 {
     switch (party) {
     case PacketRule::Party::Listed:
-        return listed.empty() || isIn(listed, node);
+        return listed.empty() || std::ranges::contains(listed, node);
     case PacketRule::Party::Leader:
         return parties.leader == node;
     case PacketRule::Party::Followers:
         return parties.leader != node;
     case PacketRule::Party::Minority:
-        return isIn(parties.minority, node);
+        return std::ranges::contains(parties.minority, node);
     case PacketRule::Party::Majority:
-        return isIn(parties.majority, node);
+        return std::ranges::contains(parties.majority, node);
     }
     return false;
 }

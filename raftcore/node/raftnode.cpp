@@ -501,6 +501,6 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
 }
 
 } // namespace raft
+#include "raftnode.moc"
 
 #include "moc_raftnode.cpp"
-#include "raftnode.moc"

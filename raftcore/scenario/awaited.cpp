@@ -5,6 +5,7 @@
 #include "raftcore/trace/json.h"
 
 #include <array>
+#include <ranges>
 
 namespace raft::scenario {
 
@@ -23,9 +24,8 @@ std::string_view patternText(const Condition& event, std::string_view name, std:
 
 Text awaitedNodes(const std::vector<NodeId>& who, const Circumstances& now)
 {
-    TextList names;
-    for (const NodeId& node : resolveAll(who, now.state, now.names))
-        names.emplace_back(node.view());
+    const auto names = resolveAll(who, now.state, now.names) | std::views::transform(&NodeId::view)
+        | std::ranges::to<TextList>();
     return names.empty() ? ErrorText::tr("a node") : Text::list(names);
 }
 

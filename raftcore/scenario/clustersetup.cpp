@@ -13,6 +13,7 @@
 #include "raftcore/trace/jsonout.h"
 
 #include <array>
+#include <ranges>
 
 namespace raft::scenario {
 
@@ -392,11 +393,9 @@ std::string toJson(const LabOptions& given)
         if (const std::uint64_t from = options.corrections[old.behavior]; from != Corrections::always && !old.isOnlyInRecordings)
             out.member(old.member, from);
     }
-    std::vector<Rule> on;
-    for (const RuleInfo& info : allRulesAndChanges()) {
-        if (options.rules.isOn(info.rule) && !info.onByDefault)
-            on.push_back(info.rule);
-    }
+    const auto on = allRulesAndChanges()
+        | std::views::filter([&](const RuleInfo& info) { return options.rules.isOn(info.rule) && !info.onByDefault; })
+        | std::views::transform(&RuleInfo::rule) | std::ranges::to<std::vector<Rule>>();
     if (!options.rules.off().empty())
         out.member("off", options.rules.off());
     if (!on.empty())

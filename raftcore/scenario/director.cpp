@@ -21,9 +21,8 @@ bool worksBeforeStart(const cluster::Command& given)
         return !std::holds_alternative<trace::fault::Down>(*fault) && !std::holds_alternative<trace::fault::Pause>(*fault);
     if (const auto* client = std::get_if<ConfigureClient>(&given))
         return !client->session;
-    const auto isAnyOf = [&given]<class... Kinds>() { return (std::holds_alternative<Kinds>(given) || ...); };
     return cluster::isOfTheClock(given)
-        || isAnyOf.operator()<cluster::command::Tune, SetDataCenters, SetRule, ElectionsByHand, PinTimeout, Note, AppendStream, AddNode, Heal, HealSame, CutLink, HoldLink>();
+        || holdsAny<cluster::command::Tune, SetDataCenters, SetRule, ElectionsByHand, PinTimeout, Note, AppendStream, AddNode, Heal, HealSame, CutLink, HoldLink>(given);
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -56,9 +57,8 @@ ClusterState foldedState(const trace::TraceStore& run)
 
 void expectViolations(const ClusterState& state, Scenario& out)
 {
-    std::set<trace::Property> broken;
-    for (const trace::Violated& each : state.violations)
-        broken.insert(each.property);
+    const auto broken = state.violations | std::views::transform(&trace::Violated::property)
+        | std::ranges::to<std::set<trace::Property>>();
     for (const trace::Property property : broken)
         out.expect.push_back({conditionOf("{\"violation\": \"" + std::string(trace::toString(property)) + "\"}"), {}, Tr::tr("the violation of the original run occurs").toStdString()});
 }
@@ -87,8 +87,7 @@ public:
             if (std::exchange(m_lastInput, std::nullopt) == event.t)
                 m_delay += Duration(1);
             takeCommand(event.t + m_delay, given->command);
-        } else if (std::holds_alternative<trace::PacketDelivered>(event.body) || std::holds_alternative<trace::TimerFired>(event.body)
-                   || std::holds_alternative<trace::WriteDurable>(event.body)) {
+        } else if (holdsAny<trace::PacketDelivered, trace::TimerFired, trace::WriteDurable>(event.body)) {
             m_lastInput = event.t;
         }
         const bool isOfADisk = std::holds_alternative<trace::Loaded>(event.body) || std::holds_alternative<trace::StateLoaded>(event.body);

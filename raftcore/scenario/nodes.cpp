@@ -28,8 +28,7 @@ NodeId exactSpelling(const NodeId& who, const ClusterState& state, const Names& 
     if (names.contains(who) || state.node(who) != nullptr || isRole(who) || isGroup(who))
         return who;
     std::vector<NodeId> known = state.dataCenters.names();
-    for (const NodeState& node : state.nodes)
-        known.push_back(node.id);
+    known.append_range(state.nodeIds());
     for (const auto& each : names) {
         if (state.node(each.first) == nullptr)
             known.push_back(each.first);

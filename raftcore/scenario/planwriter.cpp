@@ -8,7 +8,7 @@
 #include "raftcore/trace/filler.h"
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 #include <set>
 
 namespace raft::scenario {
@@ -86,9 +86,7 @@ void PlanWriter::say(const Text& caption, const Text& why)
 
 Nodes PlanWriter::everybody() const
 {
-    Nodes nodes(m_logs.size());
-    std::iota(nodes.begin(), nodes.end(), 0);
-    return nodes;
+    return std::views::iota(0UZ, m_logs.size()) | std::ranges::to<std::vector>();
 }
 
 std::string PlanWriter::logCondition(std::size_t node) const

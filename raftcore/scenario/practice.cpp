@@ -12,7 +12,7 @@
 #include "raftcore/scenario/positionlesson.h"
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -130,8 +130,7 @@ std::set<Nodes> guessesOfWinners(const position::Report& report, PuzzleDrawer& d
 {
     const Nodes winners = report.electable();
     std::set<Nodes> guesses{winners};
-    Nodes nodes(practiceNodes);
-    std::iota(nodes.begin(), nodes.end(), 0);
+    Nodes nodes = std::views::iota(0UZ, practiceNodes) | std::ranges::to<std::vector>();
     std::ranges::stable_sort(nodes, std::greater(),
                              [&](std::size_t node) { return report.position[node].log->size(); });
     while (guesses.size() < offeredWinners) {
@@ -313,8 +312,7 @@ private:
             step.why = question.facts;
             step.highlight = {question.node};
             step.ask = {{}, question.text, {}, {question.right}, question.checks};
-            for (const ui::quiz::Answer& answer : question.answers)
-                step.ask->answers.push_back(answer.text);
+            step.ask->answers.append_range(question.answers | std::views::transform(&ui::quiz::Answer::text));
             step.ask->keys.assign(question.answers.size(), {question.checks + "\n", {}});
             step.ask->keys[question.right] = {};
         }

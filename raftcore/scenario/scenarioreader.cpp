@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 #include <set>
 #include <span>
 
@@ -188,9 +189,8 @@ private:
         Exercise& out = *m_out.exercise;
         if (trace::find(json, "allow") == nullptr)
             fail(json, "allow", ErrorText::tr("is missing"));
-        std::vector<std::string> verbs;
-        for (const cluster::Verb& verb : cluster::verbs())
-            verbs.emplace_back(verb.name);
+        const auto verbs = cluster::verbs() | std::views::transform(&cluster::Verb::name)
+            | std::ranges::to<std::vector<std::string>>();
         list(json, "allow", mostItems, [&](const Json& item) {
             textItem(json, "allow", item, out.allow.emplace_back());
             if (moveKindNamed(out.allow.back()).empty())
@@ -603,8 +603,7 @@ std::optional<std::string> Scenario::firstView() const
 std::vector<std::string> Scenario::variantNames() const
 {
     std::vector<std::string> all{std::string(standard)};
-    for (const Variant& variant : variants)
-        all.push_back(variant.name);
+    all.append_range(variants | std::views::transform(&Variant::name));
     return all;
 }
 

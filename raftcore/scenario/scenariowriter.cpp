@@ -6,6 +6,8 @@
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/json.h"
 
+#include <ranges>
+
 namespace raft::scenario {
 
 namespace {
@@ -20,14 +22,13 @@ std::string quotedList(const std::vector<std::string>& texts)
     std::string json;
     for (const std::string& text : texts)
         json.append(json.empty() ? "" : ", ").append(quotedJson(text));
-    return std::string("[").append(json).append("]");
+    return "[" + json + "]";
 }
 
 std::string quotedNodes(const std::vector<NodeId>& nodes)
 {
-    std::vector<std::string> names;
-    for (const NodeId& node : nodes)
-        names.push_back(node.toString());
+    const auto names = nodes | std::views::transform(&NodeId::toString)
+        | std::ranges::to<std::vector<std::string>>();
     return quotedList(names);
 }
 
@@ -171,13 +172,11 @@ std::string written(const Step& step)
     if (!step.message.empty())
         json.raw("message", quotedNodes(step.message));
     json.text("seeAs", step.seeAs.view());
-    std::vector<std::string> majorities;
-    for (const std::vector<NodeId>& nodes : step.majorities)
-        majorities.push_back(quotedNodes(nodes));
+    const auto majorities = step.majorities | std::views::transform(quotedNodes)
+        | std::ranges::to<std::vector<std::string>>();
     json.list("majorities", majorities);
-    std::vector<std::string> sheet;
-    for (const std::vector<std::string>& lines : step.sheet)
-        sheet.push_back(quotedList(lines));
+    const auto sheet = step.sheet | std::views::transform(quotedList)
+        | std::ranges::to<std::vector<std::string>>();
     json.list("sheet", sheet);
     json.text("try", step.tryIt);
     if (step.ask)
@@ -210,10 +209,8 @@ std::string written(const Variant& variant)
 template <class T>
 std::vector<std::string> each(const std::vector<T>& items)
 {
-    std::vector<std::string> texts;
-    for (const T& item : items)
-        texts.push_back(written(item));
-    return texts;
+    return items | std::views::transform([](const T& item) { return written(item); })
+        | std::ranges::to<std::vector<std::string>>();
 }
 
 std::string written(const Exercise& exercise)
@@ -273,9 +270,8 @@ std::string toJson(const Scenario& scenario)
         add("about", quotedJson(scenario.about));
     if (!scenario.moral.empty())
         add("moral", quotedJson(scenario.moral));
-    std::vector<std::string> citations;
-    for (const std::string& citation : scenario.citations)
-        citations.push_back(quotedJson(citation));
+    const auto citations = scenario.citations | std::views::transform(quotedJson)
+        | std::ranges::to<std::vector<std::string>>();
     lines("citations", citations);
     if (scenario.lesson != 0)
         add("lesson", std::to_string(scenario.lesson));

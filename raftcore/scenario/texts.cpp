@@ -15,7 +15,7 @@ using trace::JsonLines;
 
 namespace {
 
-constexpr int version = 1;
+constexpr int textsVersion = 1;
 
 // "{leader}" and its like, each once.
 std::set<std::string_view> namesIn(std::string_view text)
@@ -130,7 +130,7 @@ Result<Texts> textsFromJson(std::string_view json, const std::vector<std::string
     const Json* number = root.IsObject() ? trace::find(root, "translation") : nullptr;
     if (number == nullptr)
         return Error{before + ErrorText::tr("this is not a scenario translation: expected a JSON object with the member “translation”")};
-    if (!number->IsInt() || number->GetInt() != version)
+    if (!number->IsInt() || number->GetInt() != textsVersion)
         return fail(root, "translation", ErrorText::tr("should be 1, the only format version that this program reads"));
     if (const auto clean = lines->only(root, {"translation", "texts"}); !clean)
         return Error{before + clean.error().message};

@@ -51,11 +51,6 @@ bool holdsAnything(const QString& path)
             || !QDir(path).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot));
 }
 
-bool contains(const std::vector<NodeId>& nodes, NodeId node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
 // A user's own cluster may have a name like a temporary one, so only this file lets a directory be removed.
 QString temporaryMarkIn(const QString& path)
 {
@@ -193,7 +188,7 @@ Result<Ok> ClusterDirectory::noteDisks()
 {
     Manifest manifest = m_manifest;
     for (const NodeId& node : manifest.nodes) {
-        if (!contains(manifest.disks, node) && QFileInfo::exists(databasePath(node)))
+        if (!std::ranges::contains(manifest.disks, node) && QFileInfo::exists(databasePath(node)))
             manifest.disks.push_back(node);
     }
     return manifest == m_manifest ? Result<Ok>(Ok{}) : change(std::move(manifest));
@@ -202,7 +197,7 @@ Result<Ok> ClusterDirectory::noteDisks()
 bool ClusterDirectory::hasLostDisk(NodeId node) const
 {
     const QStringList left = filesOf(databasePath(node));
-    return contains(m_manifest.disks, node) && !left.contains(databasePath(node))
+    return std::ranges::contains(m_manifest.disks, node) && !left.contains(databasePath(node))
         && std::all_of(left.begin(), left.end(), [](const QString& file) { return QFileInfo(file).size() == 0; });
 }
 

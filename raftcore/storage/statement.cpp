@@ -19,8 +19,8 @@ int bindValue(sqlite3_stmt* statement, int place, const Statement::Value& value)
     const auto* blob = std::get_if<Statement::Blob>(&value);
     const std::string_view bytes = blob != nullptr ? blob->bytes : std::get<std::string_view>(value);
     const char* data = bytes.empty() ? "" : bytes.data(); // a null pointer would bind NULL
-    const bool isText = blob == nullptr && !bytes.contains('\0')
-        && QUtf8StringView(data, std::ssize(bytes)).isValidUtf8();
+    const bool isText =
+        blob == nullptr && !bytes.contains('\0') && QUtf8StringView(data, std::ssize(bytes)).isValidUtf8();
     return isText ? sqlite3_bind_text64(statement, place, data, bytes.size(), nullptr, SQLITE_UTF8)
                   : sqlite3_bind_blob64(statement, place, data, bytes.size(), nullptr);
 }

@@ -8,6 +8,7 @@
 #include "raftcore/trace/rulesoff.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::trace {
 
@@ -116,14 +117,18 @@ const NodeState* ClusterState::node(const NodeId& id) const
         }
         return nullptr;
     }
-    const auto found =
-        std::find_if(nodes.begin(), nodes.end(), [&](const NodeState& node) { return node.id == id; });
+    const auto found = std::ranges::find(nodes, id, &NodeState::id);
     return found == nodes.end() ? nullptr : &*found; // a state that was put together by hand
 }
 
 NodeState* ClusterState::node(const NodeId& id)
 {
     return const_cast<NodeState*>(std::as_const(*this).node(id));
+}
+
+std::vector<NodeId> ClusterState::nodeIds() const
+{
+    return nodes | std::views::transform(&NodeState::id) | std::ranges::to<std::vector>();
 }
 
 const NodeState* ClusterState::leader() const
@@ -163,8 +168,7 @@ Index ClusterState::membersIndex() const
 
 const ClientView* ClusterState::client(std::string_view id) const
 {
-    const auto found =
-        std::find_if(clients.begin(), clients.end(), [&](const ClientView& client) { return client.id == id; });
+    const auto found = std::ranges::find(clients, id, &ClientView::id);
     return found == clients.end() ? nullptr : &*found;
 }
 

@@ -237,6 +237,8 @@ struct NodeState {
     Observed observed;
 };
 
+inline bool isCampaigning(const NodeState& node) { return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate); }
+
 // A packet that came to its end a short while ago: views let it fade where it died.
 struct EndedPacket {
     PacketState packet;
@@ -335,6 +337,7 @@ public:
     bool isHearsay(const NodeId& id) const { return !viewpoint.isEmpty() && id != viewpoint; }
     const NodeState* node(const NodeId& id) const;
     NodeState* node(const NodeId& id);
+    std::vector<NodeId> nodeIds() const;
     const NodeState* leader() const; // the leader of the highest term that is up; null if none
     // The members as far as anybody knows: the leader's configuration, or else that of the node with the most up to
     // date log. Null only when there are no nodes.

@@ -4,6 +4,7 @@
 #include "raftcore/text/ascii.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::trace {
 
@@ -33,9 +34,7 @@ bool DataCenter::has(const NodeId& node) const
 
 std::vector<NodeId> DataCenters::names() const
 {
-    std::vector<NodeId> found(all.size());
-    std::ranges::transform(all, found.begin(), &DataCenter::name);
-    return found;
+    return all | std::views::transform(&DataCenter::name) | std::ranges::to<std::vector>();
 }
 
 const DataCenter* DataCenters::named(const NodeId& name) const

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/event.h"
 
-#include "raftcore/trace/wordtable.h"
+#include "raftcore/consensus/wordtable.h"
 
 namespace raft::trace {
 

@@ -43,8 +43,7 @@ void take(ClientView& client, ClientOp op, const Responded& response)
 ClientView& Fold::clientOf(const std::string& id)
 {
     auto& clients = m_state.clients;
-    const auto found =
-        std::find_if(clients.begin(), clients.end(), [&](const ClientView& client) { return client.id == id; });
+    const auto found = std::ranges::find(clients, id, &ClientView::id);
     if (found != clients.end())
         return *found;
     if (clients.size() == maxClients)
@@ -196,8 +195,7 @@ void Fold::applySession(const NodeState& me, const Applied& event)
         }
         return;
     }
-    const auto used = std::find_if(sessions.begin(), sessions.end(),
-                                   [&](const SessionView& session) { return session.id == entry.session; });
+    const auto used = std::ranges::find(sessions, entry.session, &SessionView::id);
     if (used == sessions.end())
         return;
     if (entry.type == EntryType::Session) {

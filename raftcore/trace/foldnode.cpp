@@ -234,8 +234,7 @@ void Fold::on(NodeState& me, const RoleChanged& event)
 
 void Fold::on(NodeState& me, const ProgressChanged& event)
 {
-    const auto found = std::find_if(me.progress.begin(), me.progress.end(),
-                                    [&](const ProgressView& progress) { return progress.peer == event.peer; });
+    const auto found = std::ranges::find(me.progress, event.peer, &ProgressView::peer);
     if (found == me.progress.end()) {
         if (me.progress.size() < 1024 && isFollowed(me, event.peer))
             me.progress.push_back({event.peer, event.next, event.match, event.state, m_state.t, std::nullopt});
@@ -313,8 +312,7 @@ void Fold::on(NodeState& me, const MembersChanging& event)
 
 void Fold::catchUp(ChangeView& change, const MembersChanging& event)
 {
-    auto found = std::find_if(change.newcomers.begin(), change.newcomers.end(),
-                              [&](const CatchUpView& newcomer) { return newcomer.peer == event.peer; });
+    auto found = std::ranges::find(change.newcomers, event.peer, &CatchUpView::peer);
     if (found == change.newcomers.end()) {
         if (change.newcomers.size() >= 1024)
             return;
@@ -475,8 +473,7 @@ bool Fold::voteInFlight(const NodeId& voter, const NodeId& candidate) const
     return std::any_of(m_state.inFlight.begin(), m_state.inFlight.end(), [&](const auto& item) {
         const PacketState& packet = item.second;
         return packet.from == voter && packet.to == candidate
-            && (std::holds_alternative<VoteAccepted>(*packet.msg)
-                || std::holds_alternative<VoteRejected>(*packet.msg));
+            && (holdsAny<VoteAccepted, VoteRejected>(*packet.msg));
     });
 }
 

@@ -138,8 +138,7 @@ void Fold::end(InFlight place, std::optional<LossCause> lost)
         count(from->out);
     if (NodeState* to = known(packet.to))
         count(to->in);
-    const bool isVote = std::holds_alternative<VoteAccepted>(*packet.msg)
-        || std::holds_alternative<VoteRejected>(*packet.msg);
+    const bool isVote = holdsAny<VoteAccepted, VoteRejected>(*packet.msg);
     if (lost && isVote)
         voteLost(packet.from, packet.to);
     m_state.ended.push_back({std::move(packet), lost, m_state.t, m_event.n});

@@ -89,8 +89,7 @@ void Fold::on(NodeState& me, const SnapshotNoted& event)
 
 void Fold::snapshotSent(NodeState& me, const SnapshotNoted& event)
 {
-    const auto progress = std::find_if(me.progress.begin(), me.progress.end(),
-                                       [&](const ProgressView& view) { return view.peer == event.peer; });
+    const auto progress = std::ranges::find(me.progress, event.peer, &ProgressView::peer);
     if (progress == me.progress.end())
         return;
     const bool goesOn = progress->chunks && progress->chunks->index == event.index;

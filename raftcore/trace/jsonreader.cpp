@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/jsonreader.h"
 
+#include "raftcore/consensus/wordtable.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/limits.h"
 #include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonin.h"
-#include "raftcore/trace/wordtable.h"
 
 namespace raft::trace {
 

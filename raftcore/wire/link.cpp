@@ -173,8 +173,7 @@ std::string toString(const std::vector<TermStart>& starts)
 
 std::optional<std::vector<TermStart>> termStartsFromString(std::string_view text)
 {
-    const auto numbers = numbersOf(text);
-    return numbers ? startsOf(*numbers) : std::nullopt;
+    return numbersOf(text).and_then(startsOf);
 }
 
 std::string toString(const Verdict& verdict)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QTextBrowser> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QTextBrowser>
 
 #include "ui/accessible/items.h"
 #include "ui/theme/theme.h"

@@ -11,6 +11,7 @@
 #include <QWidget>
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui {
 
@@ -60,11 +61,8 @@ ActionRegistry::Category* ActionRegistry::findCategory(const QString& id) const
 
 QStringList ActionRegistry::contentsOf(const QString& category) const
 {
-    QStringList contents;
-    for (const auto& item : m_items) {
-        if (item->spec.category == category)
-            contents << item->spec.id;
-    }
+    auto contents = m_items | std::views::filter([&](const auto& item) { return item->spec.category == category; })
+        | std::views::transform([](const auto& item) { return item->spec.id; }) | std::ranges::to<QStringList>();
     for (const auto& child : m_categories) {
         if (child->id.section(u'/', 0, -2) == category)
             contents << child->id;
@@ -110,10 +108,8 @@ void ActionRegistry::setTargets(std::function<std::optional<ActionTarget>()> cur
 
 QStringList ActionRegistry::ids() const
 {
-    QStringList result;
-    for (const auto& item : m_items)
-        result.append(item->spec.id);
-    return result;
+    return m_items | std::views::transform([](const auto& item) { return item->spec.id; })
+        | std::ranges::to<QStringList>();
 }
 
 QStringList ActionRegistry::categories() const

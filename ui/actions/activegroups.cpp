@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace ui::faults {
@@ -50,8 +51,7 @@ QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state,
 {
     const ActiveFault& first = group.front();
     if (first.repeat) {
-        std::vector<raft::trace::FaultId> repetitions(group.size());
-        std::ranges::transform(group, repetitions.begin(), &ActiveFault::id);
+        auto repetitions = group | std::views::transform(&ActiveFault::id) | std::ranges::to<std::vector>();
         Text given = run != nullptr ? wordsOfRepetitions(*run, first.action, repetitions) : Text();
         if (given.isEmpty()) {
             const raft::trace::Fault fault =

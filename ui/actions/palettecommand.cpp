@@ -94,8 +94,7 @@ PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
 
 PaletteCommand* PaletteCatalog::find(const QString& id)
 {
-    const auto found = std::find_if(commands.begin(), commands.end(),
-                                    [&id](const PaletteCommand& each) { return each.id == id; });
+    const auto found = std::ranges::find(commands, id, &PaletteCommand::id);
     return found == commands.end() ? nullptr : &*found;
 }
 

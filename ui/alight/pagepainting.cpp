@@ -11,12 +11,11 @@
 
 namespace ui {
 
-using alight::Group;
 using alight::Line;
 
 namespace {
 
-constexpr int wrapped = Qt::TextWordWrap;
+constexpr int wordWrap = Qt::TextWordWrap;
 constexpr double columnWidth = 330; // at scale 1: as many columns as there is room for
 constexpr double lampRoom = 20;
 constexpr double choiceRoom = 24;
@@ -53,7 +52,7 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
     const auto height = [&](Kind kind, const QString& text) {
         const QFontMetricsF metrics(fontOf(kind));
         const double room = width - left - theme.scaled(6);
-        const auto needed = [&] { return metrics.boundingRect(QRectF(0, 0, room, 1e6), wrapped, text).height(); };
+        const auto needed = [&] { return metrics.boundingRect(QRectF(0, 0, room, 1e6), wordWrap, text).height(); };
         if (kind != Kind::Line) // short, and another with every event
             return text.size() < 60 && metrics.horizontalAdvance(text) < room - 1 ? metrics.height() : needed();
         const auto known = m_heights.constFind(text);
@@ -108,7 +107,7 @@ void PageView::layOpen(Line line, double width, double& y, std::vector<Row>& row
     y += m_themes.theme().scaled(6);
 }
 
-double PageView::layGroup(Group group, double width, std::vector<Row>& rows) const
+double PageView::layGroup(alight::Group group, double width, std::vector<Row>& rows) const
 {
     const Theme& theme = m_themes.theme();
     double y = addRow({Kind::Heading, {}, alight::heading(group)}, theme.scaled(10), width, rows) + theme.scaled(2);
@@ -179,7 +178,7 @@ void PageView::lay()
         std::vector<Block> blocks(alight::groupCount);
         double all = 0;
         for (std::size_t i = 0; i < blocks.size(); ++i) {
-            blocks[i].height = layGroup(static_cast<Group>(i), width, blocks[i].rows);
+            blocks[i].height = layGroup(static_cast<alight::Group>(i), width, blocks[i].rows);
             all += blocks[i].height;
         }
         // In order, from column to column; a group stays together.
@@ -253,7 +252,7 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
         painter.drawRoundedRect(row.rect, theme.size(SizeRole::Radius), theme.size(SizeRole::Radius));
         painter.setFont(fontOf(row.kind));
         painter.setPen(theme.color(ColorRole::AccentText));
-        painter.drawText(row.rect, Qt::AlignCenter | wrapped, row.text);
+        painter.drawText(row.rect, Qt::AlignCenter | wordWrap, row.text);
     } else {
         if (isHovered && (row.line || row.event != 0)) {
             painter.setPen(Qt::NoPen);
@@ -275,7 +274,7 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
         }
         const bool isStrong = row.kind == Kind::Title || isChoice || (isCheck && row.mark != decision::Mark::Passed);
         painter.setPen(theme.color(isLink ? ColorRole::Hyperlink : isStrong ? ColorRole::Text : row.kind == Kind::Heading ? ColorRole::TextFaint : ColorRole::TextMuted));
-        painter.drawText(row.rect.adjusted(0, padding, 0, padding + 2), wrapped, row.text);
+        painter.drawText(row.rect.adjusted(0, padding, 0, padding + 2), wordWrap, row.text);
     }
     if (isCurrent) {
         painter.setBrush(Qt::NoBrush);
@@ -328,16 +327,16 @@ void PageView::paintLine(QPainter& painter, const Row& row, bool isHovered) cons
     ofLine.setStrikeOut(!alight::deviationsAt(*row.line, m_rules).empty());
     painter.setFont(ofLine);
     painter.setPen(text);
-    painter.drawText(QRectF(left, y, width, row.textHeight + 2), wrapped, row.text);
+    painter.drawText(QRectF(left, y, width, row.textHeight + 2), wordWrap, row.text);
     y += row.textHeight + theme.scaled(1);
     QFont font = fontOf(Kind::Note);
     painter.setFont(font);
     painter.setPen(small);
     QRectF used;
-    painter.drawText(QRectF(left, y, width, row.rect.bottom() - y + 2), wrapped, smallPrint(*row.line), &used);
+    painter.drawText(QRectF(left, y, width, row.rect.bottom() - y + 2), wordWrap, smallPrint(*row.line), &used);
     if (const QString off = switchedOff(*row.line); !off.isEmpty()) {
         painter.setPen(light > 0.5 && !theme.reducedMotion() ? text : theme.color(ColorRole::Fault));
-        painter.drawText(QRectF(left, used.bottom(), width, row.rect.bottom() - used.bottom() + 2), wrapped, off);
+        painter.drawText(QRectF(left, used.bottom(), width, row.rect.bottom() - used.bottom() + 2), wordWrap, off);
     }
 }
 

@@ -15,7 +15,6 @@ namespace ui {
 
 using alight::Line;
 using alight::lineCount;
-using alight::Standing;
 
 namespace {
 
@@ -171,7 +170,7 @@ const std::vector<raft::Rule>& PageView::alternativesTo(Line line) const
 
 QString PageView::smallPrint(Line line) const
 {
-    const Standing& now = standing(line);
+    const alight::Standing& now = standing(line);
     QString section = alight::section(line);
     if (!alternativesTo(line).empty())
         section = tr("%1 · can be changed", "section of the paper").arg(section);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QAbstractScrollArea> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include <QAbstractScrollArea>
 #include <QHash>
 
 #include "raftcore/analysis/narration/decision.h"

@@ -100,7 +100,7 @@ void BranchStrip::refresh()
     update();
 }
 
-void BranchStrip::setSpan(const Span& span)
+void BranchStrip::setSpan(const branches::Span& span)
 {
     if (span == m_span)
         return;

@@ -26,8 +26,7 @@ using Instants = std::map<raft::Time, std::array<QStringList, 2>>;
 // Rules and timers are what a what-if changes on purpose.
 bool changesSettings(const raft::cluster::Command& given)
 {
-    return std::holds_alternative<raft::cluster::command::SetRule>(given)
-        || std::holds_alternative<raft::cluster::command::Tune>(given);
+    return raft::holdsAny<raft::cluster::command::SetRule, raft::cluster::command::Tune>(given);
 }
 
 // For a command that injects a fault, describe the fault: it names the node that was hit.

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace ui {
 
@@ -25,9 +26,7 @@ void ChartLegend::setItems(const QList<LegendItem>& items)
     if (items == m_items)
         return;
     m_items = items;
-    QStringList names;
-    for (const LegendItem& item : items)
-        names.append(item.text);
+    const auto names = items | std::views::transform(&LegendItem::text) | std::ranges::to<QStringList>();
     setAccessibleName(tr("Legend"));
     setAccessibleDescription(QLocale().createSeparatedList(names));
     setVisible(!items.isEmpty());

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace ui::charts {
 
@@ -198,8 +199,7 @@ Rates ratesAt(const Counts& counts, const Window& window, Time time)
 std::vector<LeaderSpan> servingLeaders(const raft::index::Timeline& timeline)
 {
     const std::vector<LeaderSpan>& able = timeline.servers();
-    std::vector<Time> changes;
-    std::ranges::transform(able, std::back_inserter(changes), &LeaderSpan::from);
+    auto changes = able | std::views::transform(&LeaderSpan::from) | std::ranges::to<std::vector>();
     for (const raft::index::Outage& outage : timeline.outages())
         changes.insert(changes.end(), {outage.from, outage.until.value_or(outage.from)});
     std::ranges::sort(changes);

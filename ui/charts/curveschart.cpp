@@ -21,7 +21,6 @@
 
 namespace ui {
 
-using charts::Axis;
 using charts::Curve;
 using charts::Near;
 
@@ -79,7 +78,7 @@ void CurvesChart::setChosen(const QString& name)
 
 // ------------------------------------------------------------ what is drawn
 
-QAbstractAxis* CurvesChart::makeAxis(const Axis& axis, Qt::Alignment side)
+QAbstractAxis* CurvesChart::makeAxis(const charts::Axis& axis, Qt::Alignment side)
 {
     const Theme& theme = m_themes.theme();
     QAbstractAxis* made = nullptr;
@@ -145,7 +144,7 @@ void CurvesChart::dress()
 {
     const Theme& theme = m_themes.theme();
     const std::size_t count = m_curves.curves.size();
-    const bool hasChosen = std::any_of(m_curves.curves.begin(), m_curves.curves.end(), [this](const Curve& c) { return c.name == m_chosen; });
+    const bool hasChosen = std::ranges::contains(m_curves.curves, m_chosen, &Curve::name);
     for (std::size_t i = 0; i < count; ++i) {
         const bool isChosen = m_curves.curves[i].name == m_chosen;
         QColor color = colorOf(theme, i, count);

@@ -10,6 +10,8 @@
 #include <QPainter>
 #include <QVBoxLayout>
 
+#include <ranges>
+
 namespace ui {
 
 CurvesPane::CurvesPane(ThemeManager& themes, QWidget* parent)
@@ -106,12 +108,8 @@ void CurvesPane::setChosen(const QString& curve)
 
 std::vector<CurvesChart*> CurvesPane::shownCharts() const
 {
-    std::vector<CurvesChart*> shown;
-    for (const Part& part : m_parts) {
-        if (!part.box->isHidden())
-            shown.push_back(part.chart);
-    }
-    return shown;
+    return m_parts | std::views::filter([](const Part& part) { return !part.box->isHidden(); })
+        | std::views::transform(&Part::chart) | std::ranges::to<std::vector<CurvesChart*>>();
 }
 
 void CurvesPane::paintEvent(QPaintEvent*)

@@ -290,9 +290,7 @@ void ClientsPanel::refreshClients()
 
 void ClientsPanel::refreshNodes()
 {
-    std::vector<raft::NodeId> nodes;
-    for (const raft::trace::NodeState& node : m_session.state().nodes)
-        nodes.push_back(node.id);
+    std::vector<raft::NodeId> nodes = m_session.state().nodeIds();
     if (nodes == m_nodes && m_node->count() > 0)
         return;
     m_nodes = std::move(nodes);

@@ -16,7 +16,6 @@
 
 namespace ui {
 
-using histories::Fate;
 using histories::Interval;
 using histories::Lane;
 using raft::Time;
@@ -149,7 +148,7 @@ void HistoryView::lay()
         for (std::size_t i = 0; i < m_lanes[lane].intervals.size(); ++i) {
             const Interval& interval = m_lanes[lane].intervals[i];
             const double left = xOf(interval.from);
-            const double right = std::max(left + theme.scaled(4), interval.fate == Fate::Waiting ? m_right : xOf(interval.to));
+            const double right = std::max(left + theme.scaled(4), interval.fate == histories::Fate::Waiting ? m_right : xOf(interval.to));
             m_bars.push_back({lane, i, QRectF(left, y + interval.row * row + theme.scaled(2), right - left, row - theme.scaled(5))});
         }
         y += m_lanes[lane].rows * row + theme.scaled(6);
@@ -174,10 +173,10 @@ QColor HistoryView::colorOf(const Interval& interval) const
 {
     const Theme& theme = m_themes.theme();
     switch (interval.fate) {
-    case Fate::Done: return theme.color(interval.missed ? ColorRole::Fault : ColorRole::Good);
-    case Fate::Refused:
-    case Fate::Unknown: return theme.color(ColorRole::Fault);
-    case Fate::Waiting: break;
+    case histories::Fate::Done: return theme.color(interval.missed ? ColorRole::Fault : ColorRole::Good);
+    case histories::Fate::Refused:
+    case histories::Fate::Unknown: return theme.color(ColorRole::Fault);
+    case histories::Fate::Waiting: break;
     }
     return theme.color(ColorRole::TextMuted);
 }
@@ -236,7 +235,7 @@ void HistoryView::paintMiss(QPainter& painter, const Bar& read) const
     for (const Bar& other : m_bars) {
         const Interval& interval = intervalOf(other);
         const auto& request = interval.request;
-        if (interval.fate == Fate::Done && request.request.op == raft::trace::ClientOp::Append && entry <= request.response->index
+        if (interval.fate == histories::Fate::Done && request.request.op == raft::trace::ClientOp::Append && entry <= request.response->index
             && request.response->index.value() < entry.value() + request.request.entries.size())
             write = other.rect.center();
         if (other.lane != read.lane || !interval.missed)
@@ -274,17 +273,17 @@ void HistoryView::paintBar(QPainter& painter, const Bar& bar, bool isCurrent) co
     const Interval& interval = intervalOf(bar);
     const QColor color = colorOf(interval);
     const double radius = theme.scaled(3);
-    if (interval.fate == Fate::Unknown) { // it may take effect any time from here on
+    if (interval.fate == histories::Fate::Unknown) { // it may take effect any time from here on
         QPen pen(color, theme.scaled(1.4), Qt::DashLine);
         painter.setPen(pen);
         painter.drawLine(QPointF(bar.rect.right(), bar.rect.center().y()), QPointF(m_right + theme.scaled(4), bar.rect.center().y()));
         painter.drawText(QRectF(m_right + theme.scaled(5), bar.rect.top(), theme.scaled(10), bar.rect.height()), Qt::AlignVCenter, tr("?", "outcome not known"));
     }
-    const bool isDone = interval.fate == Fate::Done;
+    const bool isDone = interval.fate == histories::Fate::Done;
     painter.setBrush(isDone ? QBrush(theme.color(interval.missed ? ColorRole::Fault : ColorRole::GoodSoft)) : QBrush(Qt::NoBrush));
-    painter.setPen(QPen(color, theme.scaled(1.3), interval.fate == Fate::Unknown ? Qt::DashLine : Qt::SolidLine));
+    painter.setPen(QPen(color, theme.scaled(1.3), interval.fate == histories::Fate::Unknown ? Qt::DashLine : Qt::SolidLine));
     painter.drawRoundedRect(bar.rect, radius, radius);
-    if (interval.fate == Fate::Refused) {
+    if (interval.fate == histories::Fate::Refused) {
         const double r = theme.scaled(3);
         const QPointF at(bar.rect.right() + theme.scaled(6), bar.rect.center().y());
         painter.drawLine(at + QPointF(-r, -r), at + QPointF(r, r));
@@ -312,9 +311,9 @@ QString HistoryView::itemName(int item) const
     const Interval& interval = intervalOf(bar);
     const auto& request = interval.request;
     const QString client = text::plain(m_lanes[bar.lane].client, 40), words = RequestsModel::words(request.request);
-    if (interval.fate == Fate::Waiting)
+    if (interval.fate == histories::Fate::Waiting)
         return tr("%1, request %2: %3. Sent at %4, no reply yet.", "client, serial, request, instant").arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
-    if (interval.fate == Fate::Unknown)
+    if (interval.fate == histories::Fate::Unknown)
         return tr("%1, request %2: %3. Sent at %4, outcome unknown: it may have taken effect, or may still do so.", "client, serial, request, instant")
             .arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
     const QString name = tr("%1, request %2: %3. Sent at %4, took %5, %6", "client, serial, request, instant, duration, outcome")

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QWidget>
-
 #include "raftcore/consensus/types.h"
 
 #include <QCoreApplication>
+#include <QWidget>
 
 #include <array>
 #include <functional>

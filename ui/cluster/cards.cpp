@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 namespace ui::picture {
@@ -77,8 +78,7 @@ bool isInWayOfMessages(const QRectF& room, const Picture& picture)
 
 std::vector<QRectF> withBoxes(std::vector<QRectF> taken, const Picture& picture)
 {
-    for (const FrameShape& frame : picture.frames)
-        taken.push_back(frame.box);
+    taken.append_range(picture.frames | std::views::transform(&FrameShape::box));
     return taken;
 }
 
@@ -175,11 +175,8 @@ double Cards::band() const
 void Cards::moveToBand(Card& card)
 {
     constexpr double maxShare = 0.45; // of the picture's height
-    std::vector<QRectF> taken;
-    for (const Card& other : m_cards) {
-        if (other.isInBand)
-            taken.push_back(other.room);
-    }
+    const auto taken = m_cards | std::views::filter(&Card::isInBand) | std::views::transform(&Card::room)
+        | std::ranges::to<std::vector<QRectF>>();
     card.form = card.inBand.value_or(Form());
     card.inBand.reset();
     // The band grows only if the card has no room beside the others.
@@ -260,14 +257,10 @@ void Cards::putInto(Picture& picture) const
 
 void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture)
 {
-    for (const SideShape& side : picture.sides)
-        taken.push_back(side.labelRoom);
-    for (const Notice& notice : picture.notices)
-        taken.push_back(notice.room);
-    for (const FrameShape& frame : picture.frames)
-        taken.push_back(frame.room);
-    for (const PairShape& pair : picture.pairs)
-        taken.push_back(pair.room);
+    taken.append_range(picture.sides | std::views::transform(&SideShape::labelRoom));
+    taken.append_range(picture.notices | std::views::transform(&Notice::room));
+    taken.append_range(picture.frames | std::views::transform(&FrameShape::room));
+    taken.append_range(picture.pairs | std::views::transform(&PairShape::room));
     for (const NodeShape& node : picture.nodes) {
         if (!node.noteRoom.isNull())
             taken.push_back(node.noteRoom);
@@ -284,8 +277,7 @@ std::vector<QRectF> takenRooms(const Picture& picture)
                       picture.wordsOf(node),
                       picture.crownOf(node) | node.flag()});
     }
-    for (const SeatsShape& seats : picture.seats)
-        taken.push_back(seats.room);
+    taken.append_range(picture.seats | std::views::transform(&SeatsShape::room));
     addRoomsOfCards(taken, picture);
     return taken;
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QWidget> // first: what moc of Qt 6.4 needs to read the standard headers behind it
-
 #include "ui/accessible/items.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/knownplaces.h"
@@ -12,6 +10,7 @@
 
 #include <QPointer>
 #include <QVariantAnimation>
+#include <QWidget>
 
 class QMenu;
 class QPushButton;

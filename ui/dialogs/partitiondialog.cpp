@@ -30,8 +30,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
     for (int group = 0; group < m_groupCount; ++group)
         grid->addWidget(say(new QLabel(content), [group] { return tr("Group %1").arg(group + 1); }), 0, group + 1, Qt::AlignCenter);
     if (m_members.voters.empty()) {
-        for (const raft::trace::NodeState& node : state.nodes)
-            m_members.voters.push_back(node.id);
+        m_members.voters.append_range(state.nodeIds());
     }
     const raft::trace::NodeState* leader = state.leader();
     // The leader and its neighbors are proposed as the minority, which is the partition that shows the most.

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
-
 #include "raftcore/analysis/narration/narrator.h"
 #include "ui/events/aftermathteller.h"
 
 #include <QTimer>
+#include <QWidget>
 
 #include <optional>
 

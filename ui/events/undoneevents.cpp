@@ -44,7 +44,7 @@ bool isElectionOver(const raft::VoteDecided& vote, const ClusterState& state)
         return !candidate->up || candidate->role != raft::Role::PreCandidate;
     // Another program's trace may show a candidate only after its first votes.
     const bool isBehind = candidate->up && candidate->currentTerm < vote.term;
-    return !isBehind && (!scene::isCampaigning(*candidate) || candidate->currentTerm > vote.term);
+    return !isBehind && (!isCampaigning(*candidate) || candidate->currentTerm > vote.term);
 }
 
 } // namespace

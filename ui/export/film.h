@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/votetable.h"
-#include "ui/export/framesink.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include "ui/export/framesink.h"
 
 #include "raftcore/analysis/index/indexer.h"
 #include "raftcore/analysis/narration/narrator.h"

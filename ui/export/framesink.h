@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
-
 #include "raftcore/consensus/result.h"
 
+#include <QObject>
 #include <QSize>
 #include <QString>
 

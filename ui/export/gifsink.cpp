@@ -286,5 +286,3 @@ void GifSink::fail()
 } // namespace ui::exports
 
 #include "moc_gifsink.cpp"
-
-#include "moc_framesink.cpp"

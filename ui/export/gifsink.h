@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/export/framesink.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include "ui/export/framesink.h"
 
 #include <QImage>
 

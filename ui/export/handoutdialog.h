@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/dialogs/spokendialog.h" // First, because moc 6.4 cannot read the standard headers otherwise.
+#include "ui/dialogs/spokendialog.h"
 
 class QButtonGroup;
 class QCheckBox;

@@ -22,8 +22,7 @@ constexpr qsizetype timeWidth = 14, subjectWidth = 9;
 
 bool isMerelyTraffic(const Event& event)
 {
-    return std::holds_alternative<PacketSent>(event.body) || std::holds_alternative<PacketDue>(event.body)
-        || std::holds_alternative<PacketDelivered>(event.body);
+    return raft::holdsAny<PacketSent, PacketDue, PacketDelivered>(event.body);
 }
 
 bool isTold(const Event& event, const Narrator& narrator, TranscriptOptions::Depth depth)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/dialogs/spokendialog.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include "ui/dialogs/spokendialog.h"
 
 #include "ui/export/spanbox.h"
 #include "ui/export/transcript.h"

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QScrollArea> // First, because moc 6.4 cannot read the standard headers otherwise.
-
 #include "raftcore/analysis/why/evidence.h"
 #include "ui/session/proofqueue.h"
 
+#include <QScrollArea>
 #include <QTimer>
 
 namespace ui {

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QTableWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
-
 #include "raftcore/analysis/why/costwords.h"
 
 #include <QDeadlineTimer>
+#include <QTableWidget>
 
 namespace ui {
 

@@ -17,6 +17,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace ui {
@@ -128,9 +129,8 @@ std::optional<raft::trace::Fault> FaultForm::fault() const
     const int at = m_kind->currentIndex();
     if (at < 0 || static_cast<std::size_t>(at) >= m_kinds.size())
         return std::nullopt;
-    std::vector<Answer> answers;
-    for (const Row& row : m_rows)
-        answers.push_back(row.answer());
+    const auto answers = m_rows | std::views::transform([](const Row& row) { return row.answer(); })
+        | std::ranges::to<std::vector<Answer>>();
     return m_kinds[static_cast<std::size_t>(at)].make(answers);
 }
 
@@ -261,8 +261,7 @@ void FaultForm::refresh()
     std::vector<raft::NodeId> nodes;
     if (m_session.isOpen()) {
         nodes = m_session.state().dataCenters.names();
-        for (const raft::trace::NodeState& node : m_session.state().nodes)
-            nodes.push_back(node.id);
+        nodes.append_range(m_session.state().nodeIds());
     }
     if (nodes == m_nodes)
         return;
@@ -274,9 +273,7 @@ void FaultForm::refresh()
 void FaultForm::showKindAnew()
 {
     const auto boxes = [this] {
-        std::vector<QWidget*> all;
-        for (const Row& row : m_rows)
-            all.push_back(row.editor);
+        auto all = m_rows | std::views::transform(&Row::editor) | std::ranges::to<std::vector<QWidget*>>();
         if (m_lasts.editor)
             all.insert(all.end(), {m_lasts.editor, m_every.editor, m_times.editor});
         return all;

@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::faults {
 
@@ -93,11 +94,9 @@ std::vector<FaultKind> allFaultKinds()
 {
     std::vector<FaultKind> kinds;
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
-        std::vector<Field> fields;
-        for (const Parameter& parameter : verb.parameters) {
-            if (parameter.label)
-                fields.push_back(fieldFor(parameter));
-        }
+        const auto fields = verb.parameters | std::views::filter(&Parameter::label)
+            | std::views::transform([](const Parameter& parameter) { return fieldFor(parameter); })
+            | std::ranges::to<std::vector<Field>>();
         const auto begun = faultBegunBy(verb.blank());
         if (begun && !fields.empty())
             kinds.push_back(

@@ -4,6 +4,7 @@
 #include "ui/faults/tr.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::faults {
 
@@ -14,22 +15,10 @@ using Group = std::vector<NodeId>;
 
 namespace {
 
-Group allNodes(const ClusterState& state)
-{
-    Group all;
-    for (const raft::trace::NodeState& node : state.nodes)
-        all.push_back(node.id);
-    return all;
-}
-
 Group without(const Group& all, const Group& some)
 {
-    Group rest;
-    for (const NodeId& id : all) {
-        if (!std::ranges::contains(some, id))
-            rest.push_back(id);
-    }
-    return rest;
+    return all | std::views::filter([&](const NodeId& id) { return !std::ranges::contains(some, id); })
+        | std::ranges::to<Group>();
 }
 
 Group firstOf(const Group& all, std::size_t count)
@@ -132,7 +121,7 @@ std::optional<raft::trace::Fault> faultOf(Preset preset, const ClusterState& sta
 {
     if (obstacleTo(preset, state))
         return std::nullopt;
-    const Group all = allNodes(state);
+    const Group all = state.nodeIds();
     const std::size_t n = all.size();
     switch (preset) {
     case Preset::IsolateLeader: {

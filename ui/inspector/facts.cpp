@@ -29,11 +29,6 @@ struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::inspector)
 };
 
-QString asText(const std::string& bytes)
-{
-    return QString::fromUtf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
-}
-
 QString orNobody(const std::optional<NodeId>& node)
 {
     return node ? text::of(*node) : QStringLiteral("–");
@@ -79,7 +74,7 @@ Section persistentOf(const NodeState& node)
              {Tr::tr("last entry"), indexAndTerm(node.disk.durable.lastIndex, node.disk.durable.lastTerm)},
              {Tr::tr("pending writes"), text::of(static_cast<std::uint64_t>(node.disk.pending.size()))},
              {Tr::tr("total writes"), text::of(node.disk.writes)},
-             {Tr::tr("disk ID"), asText(node.disk.id)}}};
+             {Tr::tr("disk ID"), QString::fromStdString(node.disk.id)}}};
 }
 
 Section volatileOf(const NodeState& node, Time playhead, const ClusterState& state)
@@ -314,12 +309,6 @@ Facts factsOfLink(const LinkRef& ref, const ClusterState& state)
     return facts;
 }
 
-template <class... Kinds>
-bool isOneOf(const Fault& what)
-{
-    return (std::holds_alternative<Kinds>(what) || ...);
-}
-
 // Empty for a fault whose effects are not counted.
 Section effectsOf(const Fault& what, const FaultTally::Counts& counts)
 {
@@ -328,13 +317,13 @@ Section effectsOf(const Fault& what, const FaultTally::Counts& counts)
         if (applies)
             section.facts.push_back({name, counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n))});
     };
-    const bool loses = raft::index::dropsPackets(what) || isOneOf<fault::Cut, fault::Partition, fault::Rate, fault::Down, fault::Pause>(what);
-    add(isOneOf<fault::Pause>(what), Tr::tr("packets queued"), counts.waited);
+    const bool loses = raft::index::dropsPackets(what) || holdsAny<fault::Cut, fault::Partition, fault::Rate, fault::Down, fault::Pause>(what);
+    add(holdsAny<fault::Pause>(what), Tr::tr("packets queued"), counts.waited);
     add(loses, Tr::tr("packets lost"), counts.lost);
-    add(isOneOf<fault::Hold, fault::Reorder>(what), Tr::tr("packets held"), counts.waited);
-    add(isOneOf<fault::Delay, fault::Offset>(what), Tr::tr("packets delayed"), counts.touched);
-    add(isOneOf<fault::Duplicate>(what), Tr::tr("packets duplicated"), counts.copied);
-    add(isOneOf<fault::SlowDisk>(what), Tr::tr("writes slowed"), counts.touched);
+    add(holdsAny<fault::Hold, fault::Reorder>(what), Tr::tr("packets held"), counts.waited);
+    add(holdsAny<fault::Delay, fault::Offset>(what), Tr::tr("packets delayed"), counts.touched);
+    add(holdsAny<fault::Duplicate>(what), Tr::tr("packets duplicated"), counts.copied);
+    add(holdsAny<fault::SlowDisk>(what), Tr::tr("writes slowed"), counts.touched);
     return section;
 }
 

@@ -75,9 +75,8 @@ std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
 {
     if (witness::isOfProbe(seen.what) || seen.what == witness::ran)
         return seen.what == witness::fields ? std::nullopt : probed::parsePath(seen.detail);
-    const bool hasPlace = std::ranges::contains(std::array{witness::holds, witness::waits, witness::leaks,
-                                                        witness::panic, witness::race},
-                                             seen.what);
+    const bool hasPlace = std::ranges::contains(
+        std::array{witness::holds, witness::waits, witness::leaks, witness::panic, witness::race}, seen.what);
     const std::optional<why::program::CodePlace> place =
         hasPlace ? why::program::parsePlace(seen.text) : std::nullopt;
     if (!place || place->line == 0)

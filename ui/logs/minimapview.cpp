@@ -22,7 +22,7 @@ using raft::Index;
 
 namespace {
 
-constexpr double edge = 3;   // above and below the lanes, for the frame around what is seen
+constexpr double laneMargin = 3;   // above and below the lanes, for the frame around what is seen
 constexpr double narrowestFrame = 7;
 
 } // namespace
@@ -54,7 +54,7 @@ void MinimapView::changeEvent(QEvent* event)
 int MinimapView::heightFor(const Theme& theme, std::size_t nodes)
 {
     const auto count = static_cast<double>(std::max<std::size_t>(1, nodes));
-    return static_cast<int>(std::ceil(std::clamp(count * theme.scaled(4), theme.scaled(12), std::max(theme.scaled(26), count)) + 2 * edge));
+    return static_cast<int>(std::ceil(std::clamp(count * theme.scaled(4), theme.scaled(12), std::max(theme.scaled(26), count)) + 2 * laneMargin));
 }
 
 QSize MinimapView::sizeHint() const
@@ -64,7 +64,7 @@ QSize MinimapView::sizeHint() const
 
 double MinimapView::laneHeight() const
 {
-    return (height() - 2 * edge) / static_cast<double>(std::max<std::size_t>(1, m_map.lanes().size()));
+    return (height() - 2 * laneMargin) / static_cast<double>(std::max<std::size_t>(1, m_map.lanes().size()));
 }
 
 void MinimapView::show(const Seen& seen)
@@ -81,16 +81,16 @@ void MinimapView::paintEvent(QPaintEvent*)
     QPainter painter(this);
     const Theme& theme = m_themes.theme();
     painter.fillRect(rect(), theme.color(ColorRole::Surface));
-    painter.fillRect(QRectF(0, edge, width(), height() - 2 * edge), theme.color(ColorRole::Sunken));
+    painter.fillRect(QRectF(0, laneMargin, width(), height() - 2 * laneMargin), theme.color(ColorRole::Sunken));
     const double lane = laneHeight();
     for (std::size_t i = 0; i < m_map.lanes().size(); ++i) // a hairline of the ground between two, where there is room
-        drawLane(painter, m_map.lanes()[i], edge + static_cast<double>(i) * lane, lane >= 3 ? lane - 1 : lane);
+        drawLane(painter, m_map.lanes()[i], laneMargin + static_cast<double>(i) * lane, lane >= 3 ? lane - 1 : lane);
     painter.setRenderHint(QPainter::Antialiasing);
     drawBookmarks(painter);
     drawSeen(painter);
 }
 
-// Runs of a term in its colour, paler where it is not committed; then the edge of what is, and what differs.
+// Runs of a term in its colour, paler where it is not committed; then the laneMargin of what is, and what differs.
 void MinimapView::drawLane(QPainter& painter, const Minimap::Lane& lane, double top, double height) const
 {
     const Theme& theme = m_themes.theme();
@@ -147,7 +147,7 @@ void MinimapView::drawSeen(QPainter& painter) const
         right = middle + narrowestFrame / 2;
     }
     const double lane = laneHeight();
-    const QRectF frame(QPointF(left, std::max(0.0, m_seen.firstRow * lane)), QPointF(std::min<double>(right, width()), std::min<double>(height(), m_seen.endRow * lane + 2 * edge)));
+    const QRectF frame(QPointF(left, std::max(0.0, m_seen.firstRow * lane)), QPointF(std::min<double>(right, width()), std::min<double>(height(), m_seen.endRow * lane + 2 * laneMargin)));
     painter.setBrush(theme.color(ColorRole::Text, 0.1));
     painter.setPen(QPen(theme.color(hasFocus() ? ColorRole::Focus : ColorRole::Text), hasFocus() ? 2 : 1.4));
     painter.drawRoundedRect(frame.adjusted(1, 1, -1, -1), 3, 3);
@@ -158,7 +158,7 @@ void MinimapView::drawSeen(QPainter& painter) const
 void MinimapView::go(QPointF point)
 {
     const double index = 1 + point.x() * static_cast<double>(m_map.capacity()) / std::max(1, width());
-    Q_EMIT wanted(index, (point.y() - edge) / laneHeight());
+    Q_EMIT wanted(index, (point.y() - laneMargin) / laneHeight());
 }
 
 void MinimapView::mousePressEvent(QMouseEvent* event)

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace ui::machines {
 
@@ -116,9 +117,7 @@ QString namesOf(const Group& group)
     constexpr std::size_t many = 6;
     if (group.size() >= many)
         return Tr::tr("%n nodes", nullptr, static_cast<int>(group.size()));
-    std::vector<raft::NodeId> names;
-    for (const Machine* machine : group)
-        names.push_back(machine->id);
+    const auto names = group | std::views::transform(&Machine::id) | std::ranges::to<std::vector>();
     return text::nodes(names);
 }
 

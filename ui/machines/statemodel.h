@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QAbstractTableModel> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include <QAbstractTableModel>
 
 #include "ui/machines/sidebyside.h"
 #include "ui/theme/theme.h"

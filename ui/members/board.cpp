@@ -16,7 +16,7 @@ namespace {
 // An old voter votes until joint consensus ends, although the draft, like the new configuration, does not have it.
 Group shownGroup(const NodeId& node, const ClusterState& state, const Draft& draft, const Draft& now)
 {
-    const bool isOldVoter = state.members() && holds(state.members()->outgoing, node);
+    const bool isOldVoter = state.members() && std::ranges::contains(state.members()->outgoing, node);
     return isOldVoter && draft.groupOf(node) == now.groupOf(node) ? Group::Voters : draft.groupOf(node);
 }
 
@@ -30,8 +30,8 @@ Chip chipOf(const NodeState& node, const ClusterState& state, const Draft& draft
     chip.term = node.currentTerm;
     const raft::Configuration* members = state.members();
     if (members && members->isJoint()) {
-        chip.old = holds(members->outgoing, node.id);
-        chip.fresh = holds(members->voters, node.id);
+        chip.old = std::ranges::contains(members->outgoing, node.id);
+        chip.fresh = std::ranges::contains(members->voters, node.id);
     }
     const NodeState* leader = state.leader();
     chip.leads = leader && leader->id == node.id;

@@ -7,6 +7,7 @@
 #include "ui/members/tr.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::members {
 
@@ -27,11 +28,9 @@ std::optional<QString> changeUnderWay(const Draft& draft, const ClusterState& st
     const raft::trace::NodeState* leader = state.leader();
     if (!leader || !leader->change || !leader->change->isUnderWay() || !state.rulesOf(leader->id).isOn(raft::Rule::OneChangeAtATime))
         return std::nullopt;
-    std::vector<NodeId> behind;
-    for (const raft::trace::CatchUpView& newcomer : leader->change->newcomers) {
-        if (!newcomer.done)
-            behind.push_back(newcomer.peer);
-    }
+    const auto behind = leader->change->newcomers
+        | std::views::filter([](const raft::trace::CatchUpView& newcomer) { return !newcomer.done; })
+        | std::views::transform(&raft::trace::CatchUpView::peer) | std::ranges::to<std::vector>();
     if (isUnderWay(draft, state))
         return behind.empty() ? Tr::tr("This change is in progress.") : Tr::tr("In progress: waiting for %1 to catch up.").arg(text::nodes(behind));
     return behind.empty() ? Tr::tr("The previous change is still in progress.")
@@ -43,18 +42,13 @@ QString stillLearning(const raft::trace::ChangeView& change, const ClusterState&
 {
     std::vector<NodeId> learners;
     for (const raft::trace::CatchUpView& newcomer : change.newcomers) {
-        if (holds(state.members()->learners, newcomer.peer))
+        if (std::ranges::contains(state.members()->learners, newcomer.peer))
             learners.push_back(newcomer.peer);
     }
     return learners.empty() ? QString() : QLatin1Char('\n') + Tr::tr("Not promoted to voter: %1.").arg(text::nodes(learners));
 }
 
 } // namespace
-
-bool holds(const std::vector<NodeId>& list, const NodeId& node)
-{
-    return std::ranges::contains(list, node);
-}
 
 QString groupName(Group group)
 {
@@ -73,7 +67,7 @@ Draft Draft::of(const Configuration& configuration)
 
 Group Draft::groupOf(const NodeId& node) const
 {
-    return holds(voters, node) ? Group::Voters : holds(learners, node) ? Group::Learners : Group::Outside;
+    return std::ranges::contains(voters, node) ? Group::Voters : std::ranges::contains(learners, node) ? Group::Learners : Group::Outside;
 }
 
 void Draft::move(const NodeId& node, Group group)

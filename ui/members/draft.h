@@ -15,7 +15,6 @@ enum class Group : std::uint8_t { Voters, Learners, Outside };
 inline constexpr int groupCount = 3;
 
 QString groupName(Group group);
-bool holds(const std::vector<raft::NodeId>& list, const raft::NodeId& node);
 
 // A change of members that a person puts together before it is given: who shall vote, and who shall only learn.
 struct Draft {

@@ -131,7 +131,7 @@ void MembersBoard::drawBox(QPainter& painter, const members::Box& box) const
     painter.setPen(QPen(theme.color(target ? ColorRole::Accent : ColorRole::Border), target ? 1.6 : 1, box.group == Group::Outside ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(theme.color(target ? ColorRole::AccentSoft : ColorRole::Sunken));
     painter.drawRoundedRect(box.rect.adjusted(0.5, 0.5, -0.5, -0.5), theme.size(SizeRole::Radius), theme.size(SizeRole::Radius));
-    const bool isEmpty = std::none_of(m_board.chips.begin(), m_board.chips.end(), [&](const Chip& chip) { return chip.group == box.group; });
+    const bool isEmpty = !std::ranges::contains(m_board.chips, box.group, &Chip::group);
     if (isEmpty && !target) {
         painter.setFont(theme.font(FontRole::Small));
         painter.setPen(theme.color(ColorRole::TextMuted));

@@ -61,7 +61,7 @@ private:
             return m_out.push_back({path, QStringLiteral("{}")});
         do {
             const std::string_view key = string();
-            const QString name = QString::fromUtf8(key.data(), static_cast<qsizetype>(key.size()));
+            const QString name = QString::fromUtf8(key);
             eat(':');
             value(path.isEmpty() ? name : path + QLatin1Char('.') + name);
         } while (eat(',') && peek() == '"');

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include <QWidget>
 
 #include "raftcore/cluster/breakpoint.h"
 

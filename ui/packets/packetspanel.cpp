@@ -292,9 +292,7 @@ void PacketsPanel::refresh()
     m_manual->setChecked(isManual(state));
     m_editor->setEnabled(m_book.unsupported().isEmpty());
     m_editor->setToolTip(m_book.unsupported());
-    std::vector<raft::NodeId> nodes;
-    for (const raft::trace::NodeState& node : state.nodes)
-        nodes.push_back(node.id);
+    const std::vector<raft::NodeId> nodes = state.nodeIds();
     m_editor->setNodes(nodes);
     m_settling = false;
     const auto held = std::count_if(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return isHeld(each.second); });

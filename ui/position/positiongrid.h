@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QTableView> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include <QTableView>
 
 #include "ui/position/positionmodel.h"
 

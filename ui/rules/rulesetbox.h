@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QComboBox> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QComboBox>
 
 #include "raftcore/consensus/ruleset.h"
 

@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::rulesets {
 
@@ -78,12 +79,10 @@ bool isNeeded(Rule rule)
 
 std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state)
 {
-    std::vector<std::string> names;
-    for (const Rule rule : deviationsOf(rules::ofAnyNode(state))) {
-        if (isChange(rule) || isNeeded(rule))
-            names.emplace_back(raft::toString(rule));
-    }
-    return names;
+    return deviationsOf(rules::ofAnyNode(state))
+        | std::views::filter([&](const Rule rule) { return isChange(rule) || isNeeded(rule); })
+        | std::views::transform([](const Rule rule) { return raft::toString(rule); })
+        | std::ranges::to<std::vector<std::string>>();
 }
 
 QString ownSettings(const NodeState& node)

@@ -2,6 +2,7 @@
 #include "ui/session/bookmarks.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace ui {
@@ -45,11 +46,9 @@ void Bookmarks::inherit(const std::shared_ptr<const raft::trace::TraceStore>& fr
     if (!from || !to || from == to)
         return;
     keep();
-    std::vector<Bookmark> common;
-    for (const Bookmark& bookmark : runOf(from)->list) {
-        if (bookmark.event <= lastCommon)
-            common.push_back(bookmark);
-    }
+    auto common = runOf(from)->list
+        | std::views::filter([&](const Bookmark& bookmark) { return bookmark.event <= lastCommon; })
+        | std::ranges::to<std::vector<Bookmark>>();
     runOf(to)->list = std::move(common);
 }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
-
 #include "raftcore/analysis/why/proof.h"
 #include "raftcore/jobs/job.h"
 
 #include <QDeadlineTimer>
+#include <QObject>
 
 #include <deque>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QToolButton> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QToolButton>
 
 #include "raftcore/consensus/types.h"
 

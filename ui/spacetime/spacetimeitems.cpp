@@ -7,6 +7,7 @@
 #include "ui/spacetime/spacetimeview.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui {
 
@@ -120,9 +121,8 @@ namespace {
 // The events in sight, in their order: marks, and messages where they are sent.
 std::vector<std::uint64_t> eventsIn(const Diagram& diagram, const FilteredRun& index)
 {
-    std::vector<std::uint64_t> events;
-    for (const MarkShape& mark : diagram.marks)
-        events.push_back(mark.n);
+    auto events = diagram.marks | std::views::transform(&MarkShape::n)
+        | std::ranges::to<std::vector<std::uint64_t>>();
     for (const LineShape& line : diagram.lines)
         events.push_back(index.lines()[line.line].sentN);
     std::sort(events.begin(), events.end());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QAbstractScrollArea> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QAbstractScrollArea>
 
 #include "raftcore/analysis/sequence/diagram.h"
 #include "ui/accessible/items.h"

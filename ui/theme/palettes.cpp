@@ -8,10 +8,10 @@ namespace ui {
 namespace {
 
 using R = ColorRole;
-using Entry = std::pair<ColorRole, QRgb>;
+using RoleColor = std::pair<ColorRole, QRgb>;
 
 // Deep blue-black, lit from within: surfaces rise towards the reader by getting lighter.
-constexpr Entry darkRoles[] = {
+constexpr RoleColor darkRoles[] = {
     {R::Window, 0xff0d131a},       {R::Surface, 0xff151d26},     {R::Raised, 0xff1d2732},
     {R::Sunken, 0xff0b1118},       {R::Canvas, 0xff121d2a},      {R::CanvasEdge, 0xff0b1119},
     {R::Hover, 0xff202c38},        {R::Pressed, 0xff263441},     {R::Selection, 0xff22364c},
@@ -28,7 +28,7 @@ constexpr Entry darkRoles[] = {
 };
 
 // Warm paper: panels are the sheet, the window behind them is the desk.
-constexpr Entry lightRoles[] = {
+constexpr RoleColor lightRoles[] = {
     {R::Window, 0xfff4f1ea},       {R::Surface, 0xfffffdf8},     {R::Raised, 0xfff9f6ef},
     {R::Sunken, 0xfffcfaf5},       {R::Canvas, 0xfffefdfa},      {R::CanvasEdge, 0xfff8f5ee},
     {R::Hover, 0xffeee9de},        {R::Pressed, 0xffe5dfd1},     {R::Selection, 0xffdce7f4},
@@ -45,7 +45,7 @@ constexpr Entry lightRoles[] = {
 };
 
 // Black and white first; every line that bounds something is plain to see.
-constexpr Entry highContrastRoles[] = {
+constexpr RoleColor highContrastRoles[] = {
     {R::Window, 0xff000000},       {R::Surface, 0xff000000},     {R::Raised, 0xff0c0f13},
     {R::Sunken, 0xff000000},       {R::Canvas, 0xff000000},      {R::CanvasEdge, 0xff000000},
     {R::Hover, 0xff1b2530},        {R::Pressed, 0xff2a3846},     {R::Selection, 0xff0f3a63},
@@ -78,7 +78,7 @@ constexpr QRgb lightFills[] = {0xffaabffb, 0xfff3afcd, 0xffa0e3ed, 0xffc697e6,
                                0xffb0e09b, 0xff9ba4bc, 0xffd9af87, 0xff86c4ac};
 
 template <std::size_t RoleCount>
-ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()],
+ColorTable tableOf(const RoleColor (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()],
                    const QRgb (&fills)[Theme::termCycle()], double fillShare)
 {
     static_assert(RoleCount == static_cast<std::size_t>(ColorRole::Count), "one colour for each role");
@@ -96,7 +96,7 @@ ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::t
 // The grounds are white, and the warm grays of the light theme are neutral.
 ColorTable paperTable()
 {
-    constexpr Entry neutral[] = {
+    constexpr RoleColor neutral[] = {
         {R::Window, 0xffffffff},    {R::Surface, 0xffffffff},  {R::Raised, 0xfff6f7f8},  {R::Sunken, 0xffffffff},
         {R::Canvas, 0xffffffff},    {R::CanvasEdge, 0xffffffff}, {R::Hover, 0xffe9ebee}, {R::Border, 0xffd3d7dc},
         {R::Outline, 0xff7a8088},   {R::Grid, 0xffe2e5e9},     {R::Track, 0xffd3d7dc},   {R::Link, 0xff7f858d},

@@ -180,7 +180,7 @@ QTabBar::scroller { width: $24px; }
 QTabBar QToolButton { background: @surface; border: none; border-radius: 0; padding: 0; margin: 0; min-width: 0; min-height: 0; }
 )";
 
-constexpr auto labels = R"(
+constexpr auto labelStyles = R"(
 QLabel { background: transparent; }
 QLabel:disabled { color: @textDisabled; }
 QLabel[kind="section"] { color: @textMuted; font-size: $11px; font-weight: 600; text-transform: uppercase;
@@ -248,7 +248,7 @@ QString styleSheet(const Theme& theme)
     static const QRegularExpression placeholder(QStringLiteral(R"(@([A-Za-z]+)|([$%])(\d+)|&(\d+),(\d+))"));
     const QString source = QString::fromLatin1(frames) + QString::fromLatin1(menus)
         + QString::fromLatin1(buttonRules) + QString::fromLatin1(fields) + QString::fromLatin1(views)
-        + QString::fromLatin1(labels);
+        + QString::fromLatin1(labelStyles);
     const auto names = colorNames();
     QString result;
     qsizetype done = 0;

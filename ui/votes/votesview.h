@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QWidget>
 
 #include "raftcore/analysis/why/selection.h"
 #include "raftcore/trace/store.h"

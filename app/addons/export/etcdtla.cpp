@@ -19,8 +19,7 @@ constexpr std::size_t mostLanded = 1024; // packets that are remembered: a perso
 // Events of the network: they name a node, but no code of it runs.
 bool isOfNetwork(const EventBody& body)
 {
-    return std::holds_alternative<PacketDue>(body) || std::holds_alternative<PacketLost>(body)
-        || std::holds_alternative<PacketDuplicated>(body);
+    return holdsAny<PacketDue, PacketLost, PacketDuplicated>(body);
 }
 
 std::string_view roleName(etcd::Role role)

@@ -38,8 +38,7 @@ std::string_view receiveName(Type type)
 
 bool isForged(const Why& why)
 {
-    return std::holds_alternative<why::ForgedSender>(why) || std::holds_alternative<why::ForgedTerm>(why)
-        || std::holds_alternative<why::BadEntries>(why);
+    return holdsAny<why::ForgedSender, why::ForgedTerm, why::BadEntries>(why);
 }
 
 } // namespace

@@ -11,16 +11,10 @@ namespace raft::trace {
 
 namespace {
 
-template <class... Ts, class Body>
-bool isAny(const Body& body)
-{
-    return (std::holds_alternative<Ts>(body) || ...);
-}
-
 // What a person would draw by hand.
 bool isDrawn(const EventBody& body)
 {
-    return isAny<Started, Stopped, Paused, Resumed, TermChanged, RoleChanged, LogTruncated, CommitAdvanced, SnapshotNoted, TransferChanged,
+    return holdsAny<Started, Stopped, Paused, Resumed, TermChanged, RoleChanged, LogTruncated, CommitAdvanced, SnapshotNoted, TransferChanged,
                  MembersChanging, Requested, Responded, AdminGiven, FaultBegan, FaultHealed, RuleSwitched, Noted, Violated>(body);
 }
 

@@ -246,8 +246,7 @@ std::map<NodeId, NodeId> acquaintances(const Run& run)
 // A node that repeats its very first line may be part of a new cluster.
 bool startsAgain(const Run& run, const Line& first, const Line& second)
 {
-    const auto opening = std::find_if(run.lines.begin(), run.lines.end(),
-                                      [&](const Line& line) { return line.node == second.node; });
+    const auto opening = std::ranges::find(run.lines, second.node, &Line::node);
     return &*opening < &first
         && std::any_of(&first, &second, [&](const Line& line) { return line.words == opening->words; });
 }

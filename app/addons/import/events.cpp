@@ -250,8 +250,7 @@ private:
 Header headerOf(const Log& log, const Run& run)
 {
     KnownFacts known{Known::Terms, Known::Roles};
-    if (std::any_of(run.lines.begin(), run.lines.end(),
-                    [](const Line& line) { return line.meaning == Meaning::LogChange; })) {
+    if (std::ranges::contains(run.lines, Meaning::LogChange, &Line::meaning)) {
         known.add(Known::Logs);
         known.add(Known::Commits);
     }

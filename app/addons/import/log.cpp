@@ -8,6 +8,8 @@
 
 #include <QDir>
 
+#include <ranges>
+
 namespace raft::trace::logs {
 
 namespace {
@@ -374,12 +376,9 @@ Error tooManyNodes(const std::string& path)
 
 std::set<NodeId> writersOf(const Lines& lines)
 {
-    std::set<NodeId> writers;
-    for (const Line& line : lines) {
-        if (!line.node.isEmpty() && !line.isHearsay)
-            writers.insert(line.node);
-    }
-    return writers;
+    return lines
+        | std::views::filter([](const Line& line) { return !line.node.isEmpty() && !line.isHearsay; })
+        | std::views::transform(&Line::node) | std::ranges::to<std::set>();
 }
 
 std::string firstOf(const std::set<std::string>& names)

@@ -100,7 +100,7 @@ NodeId HostNames::of(const std::string& host, std::vector<std::string> names)
     names.push_back(endOf(last, NodeId::maxSize));
     for (std::size_t i = 0, copy = 1;; ++i) {
         if (i == names.size()) {
-            const std::string number = std::string("~").append(std::to_string(++copy));
+            const std::string number = "~" + std::to_string(++copy);
             names.push_back(endOf(last, NodeId::maxSize - number.size()) + number);
         }
         if (const auto id = NodeId::parse(names[i]); id && m_taken.insert(*id).second)

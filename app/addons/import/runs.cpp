@@ -329,8 +329,7 @@ std::vector<Run> splitRuns(std::vector<Lines> files)
     std::vector<Run> runs;
     Run merged;
     for (Lines& lines : files) {
-        const bool hasTests = std::any_of(lines.begin(), lines.end(),
-                                          [](const Line& line) { return line.meaning == Meaning::RunStart; });
+        const bool hasTests = std::ranges::contains(lines, Meaning::RunStart, &Line::meaning);
         if (files.size() > 1 && !hasTests && isOfOneServer(lines)) {
             moveLines(lines.begin(), lines.end(), merged.lines);
             continue;

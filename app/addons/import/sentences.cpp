@@ -175,7 +175,7 @@ private:
     std::string addressOf(std::int64_t number) const
     {
         return number >= firstAddress ? m_addressList[static_cast<std::size_t>(number - firstAddress)]
-                                      : std::string(":").append(std::to_string(number));
+                                      : ":" + std::to_string(number);
     }
 
     // How many lines contradict the guess that these slots hold a node and its term.

@@ -60,9 +60,7 @@ Shape::Hint hintOfKey(std::string_view before)
     if (before.ends_with('"') || before.ends_with('\''))
         before.remove_suffix(1);
     std::string key;
-    for (; !before.empty()
-         && (isLetter(before.back())
-             || std::string_view("_-.").contains(before.back()));
+    for (; !before.empty() && (isLetter(before.back()) || std::string_view("_-.").contains(before.back()));
          before.remove_suffix(1)) {
         if (isLetter(before.back()))
             key.insert(key.begin(), toAsciiLower(before.back()));
@@ -185,9 +183,8 @@ private:
         if (peek(0) == '[') {
             const std::size_t end =
                 skip(1, [](char c) { return isDigit(c) || c == ':' || (c >= 'a' && c <= 'f'); });
-            return peek(end) == ']' && rest.substr(0, end).contains("::")
-                ? std::optional(end + 1)
-                : std::nullopt;
+            return peek(end) == ']' && rest.substr(0, end).contains("::") ? std::optional(end + 1)
+                                                                          : std::nullopt;
         }
         if (peek(0) != ':' || isLetter(behind(1)) || isDigit(behind(1)))
             return std::nullopt;
@@ -258,8 +255,7 @@ private:
         if (isDate)
             return skip(8, isDigit);
         std::int64_t value = Shape::unusable;
-        const bool isNegative =
-            behind(1) == '-' && std::string_view(" :=[({").contains(behind(2));
+        const bool isNegative = behind(1) == '-' && std::string_view(" :=[({").contains(behind(2));
         if (peek(size) == '.' && isDigit(peek(size + 1))) {
             size = skip(size, [](char c) { return isDigit(c) || c == '.'; });
         } else if (size <= 12 && !isNegative) {

@@ -256,8 +256,7 @@ void Deriver::sending(const NodeId& from, const NodeId& to, const Message& messa
     } else if (const auto* reply = std::get_if<EntriesAccepted>(&message)) {
         term(from, named);
         acknowledges(from, to, *reply);
-    } else if (std::holds_alternative<EntriesRejected>(message)
-               || std::holds_alternative<SnapshotReceived>(message)) {
+    } else if (holdsAny<EntriesRejected, SnapshotReceived>(message)) {
         term(from, named);
     }
 }

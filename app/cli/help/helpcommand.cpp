@@ -14,6 +14,8 @@
 
 #include <QDir>
 
+#include <ranges>
+
 namespace cli {
 
 using app::Usage;
@@ -22,10 +24,7 @@ namespace {
 
 QStringList topicNames()
 {
-    QStringList names;
-    for (const Topic& topic : helpTopics())
-        names << topic.name;
-    return names;
+    return helpTopics() | std::views::transform(&Topic::name) | std::ranges::to<QStringList>();
 }
 
 QString topicText(const Topic& topic)

@@ -54,9 +54,7 @@ void chooseStream(const WindowContext& context)
 void chooseDataCenters(const WindowContext& context)
 {
     ui::Session& session = context.session;
-    std::vector<raft::NodeId> nodes;
-    for (const raft::trace::NodeState& node : session.state().nodes)
-        nodes.push_back(node.id);
+    const std::vector<raft::NodeId> nodes = session.state().nodeIds();
     ui::DataCentersDialog dialog(nodes, session.state().dataCenters, session.header().delay, context.themes, &context.window);
     const raft::trace::DataCenters shown = session.state().dataCenters.isEmpty() ? raft::trace::DataCenters() : dialog.dataCenters();
     if (dialog.exec() != QDialog::Accepted || dialog.dataCenters() == shown)

@@ -46,9 +46,7 @@ void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session,
 void declareNamesAction(const WindowContext& context)
 {
     const auto ask = [&context] {
-        std::vector<raft::NodeId> nodes;
-        for (const raft::trace::NodeState& node : context.session.state().nodes)
-            nodes.push_back(node.id);
+        const std::vector<raft::NodeId> nodes = context.session.state().nodeIds();
         const ui::text::NodeNames former = ui::text::names();
         ui::NamesDialog dialog(nodes, former, context.session.selectedNode(), &context.window);
         if (dialog.exec() != QDialog::Accepted || dialog.names() == former)

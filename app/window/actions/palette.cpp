@@ -8,6 +8,7 @@
 #include "ui/session/session.h"
 
 #include <cmath>
+#include <ranges>
 
 namespace app {
 
@@ -33,10 +34,8 @@ raft::Duration durationOf(std::uint64_t amount)
 
 std::vector<raft::NodeId> nodesNamed(const QStringList& names)
 {
-    std::vector<raft::NodeId> nodes;
-    for (const QString& name : names)
-        nodes.push_back(nodeOf(name));
-    return nodes;
+    return names | std::views::transform([&](const QString& name) { return nodeOf(name); })
+        | std::ranges::to<std::vector>();
 }
 
 raft::Error refusal(const QString& reason)

@@ -107,7 +107,7 @@ std::optional<QString> obstacleToCommand(const ui::Session& session, const Comma
         return std::nullopt;
     const auto isActive = [&](const Command& each) {
         return std::ranges::contains(state.faults, std::get<Inflict>(each).fault,
-                                  &raft::trace::ActiveFault::fault);
+                                     &raft::trace::ActiveFault::fault);
     };
     const auto resolved = withNodesChosen(given, raft::cluster::selectorContextOf(state));
     return resolved && std::ranges::all_of(*resolved, isActive)

@@ -12,6 +12,7 @@
 #include <QScopedValueRollback>
 
 #include <algorithm>
+#include <ranges>
 
 namespace app {
 
@@ -169,10 +170,8 @@ void Undo::redo()
 std::function<void()> Undo::setRedoAside()
 {
     const auto names = [this] {
-        QStringList all;
-        for (const ui::branches::Branch& branch : m_context.keeper.branches().all())
-            all << branch.name;
-        return all;
+        return m_context.keeper.branches().all() | std::views::transform(&ui::branches::Branch::name)
+            | std::ranges::to<QStringList>();
     };
     return [this, names, before = names(), undone = std::exchange(m_undone, {})] {
         if (names() == before)

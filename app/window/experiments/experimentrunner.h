@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include <QObject>
 
 #include "raftcore/scenario/soak/experiment.h"
 #include "raftcore/jobs/job.h"

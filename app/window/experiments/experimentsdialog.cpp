@@ -47,11 +47,6 @@ constexpr int mostRuns = 100'000;
 constexpr int incidentItem = 0, sweepItem = 1, firstExampleItem = 2;
 enum TableColumn { Name, Median, Worst, Mean, Missing, Columns };
 
-QString plain(std::string_view text)
-{
-    return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
-}
-
 Qt::Alignment alignmentOf(int column)
 {
     return Qt::AlignVCenter | (column == Name ? Qt::AlignLeft : Qt::AlignRight);
@@ -67,7 +62,7 @@ ExperimentsDialog::ExperimentsDialog(ui::ThemeManager& themes, QWidget* parent)
 {
     m_which->addItems(QStringList(firstExampleItem, QString()));
     for (const soak::Experiment& each : soak::experiments())
-        m_which->addItem(QString(), plain(each.name));
+        m_which->addItem(QString(), QString::fromUtf8(each.name));
     m_which->setCurrentIndex(firstExampleItem);
     auto* columns = new QHBoxLayout;
     columns->setSpacing(16);
@@ -218,7 +213,7 @@ QString ExperimentsDialog::fileName() const
 {
     if (isOfSweep())
         return QStringLiteral("sweep");
-    return isOfIncident() ? QStringLiteral("outages") : plain(chosen().name);
+    return isOfIncident() ? QStringLiteral("outages") : QString::fromUtf8(chosen().name);
 }
 
 const soak::Experiment& ExperimentsDialog::chosen() const

@@ -5,6 +5,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <ranges>
 
 namespace app {
 
@@ -24,12 +25,9 @@ QString plain(const std::string& text)
 
 std::vector<double> valuesOf(const soak::Group& group)
 {
-    std::vector<double> values;
-    for (const soak::Sample& sample : group.samples) {
-        if (sample.value)
-            values.push_back(*sample.value);
-    }
-    return values;
+    return group.samples | std::views::filter([](const soak::Sample& sample) { return sample.value.has_value(); })
+        | std::views::transform([](const soak::Sample& sample) { return *sample.value; })
+        | std::ranges::to<std::vector<double>>();
 }
 
 // ------------------------------------------------------------ shares of the runs

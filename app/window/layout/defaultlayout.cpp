@@ -195,8 +195,7 @@ void DefaultLayout::apply(Workspace workspace, const QStringList& extras)
     const Shape shape = shapeFor(workspace);
     place(shape);
     for (const Panels::Panel& panel : m_context.panels.all()) {
-        if (std::ranges::contains(panel.spec.shownIn, workspace)
-            || extras.contains(panel.dock->objectName()))
+        if (std::ranges::contains(panel.spec.shownIn, workspace) || extras.contains(panel.dock->objectName()))
             panel.dock->show();
     }
     // Of those that share a place, the last one ends up in front.

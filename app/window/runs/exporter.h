@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/common/backgroundwork.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+#include "app/window/common/backgroundwork.h"
 #include "ui/export/film.h"
 
 #include <vector>

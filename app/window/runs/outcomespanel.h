@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QTableWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QTableWidget>
 #include <QTimer>
 
 #include "app/window/common/windowcontext.h"

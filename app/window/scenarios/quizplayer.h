@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+#include <QObject>
 
 #include "app/window/common/windowcontext.h"
 #include "raftcore/analysis/narration/quiz.h"

@@ -7,6 +7,7 @@
 #include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace app {
 
@@ -104,11 +105,9 @@ private:
     {
         ui::Text words = CaptionTr::tr("%1 %2.", "a node, and what it does")
                              .arg(text::of(event.node), ui::electionWords(timeline().leadership(), election));
-        std::vector<raft::NodeId> down;
-        for (const raft::trace::NodeState& node : m_state.nodes) {
-            if (!node.up && node.stopped)
-                down.push_back(node.id);
-        }
+        const auto down = m_state.nodes
+            | std::views::filter([](const raft::trace::NodeState& node) { return !node.up && node.stopped; })
+            | std::views::transform(&raft::trace::NodeState::id) | std::ranges::to<std::vector>();
         const raft::index::Outage* outage = outageAt(timeline().outages(), event.t - raft::Duration(1));
         if (hasUserActed() && outage != nullptr) {
             words = text::twoSentences(

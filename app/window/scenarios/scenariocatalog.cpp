@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
 
 namespace app {
 
@@ -78,12 +79,9 @@ Sections sectionsIn(const Scenario& scenario)
 
 QStringList rulesOff(const raft::RuleBook& rules, const raft::RuleBook& standard)
 {
-    QStringList titles;
-    for (const raft::Rule rule : rules.off()) {
-        if (standard.isOn(rule))
-            titles << ui::rules::title(rule);
-    }
-    return titles;
+    return rules.off() | std::views::filter([&](const raft::Rule rule) { return standard.isOn(rule); })
+        | std::views::transform([](const raft::Rule rule) { return ui::rules::title(rule); })
+        | std::ranges::to<QStringList>();
 }
 
 int captionsOf(const Scenario& scenario, std::string_view variant)

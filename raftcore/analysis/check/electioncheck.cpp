@@ -2,6 +2,7 @@
 #include "raftcore/analysis/check/electioncheck.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::check {
 
@@ -195,8 +196,7 @@ void ElectionCheck::voteDelivered(NodeMirror& candidate, NodeIndex voter, Term t
         candidate.counted.clear();
         candidate.countedTerm = term;
     }
-    const bool isKnown = std::any_of(candidate.counted.begin(), candidate.counted.end(),
-                                     [&](const CountedVote& vote) { return vote.voter == voter; });
+    const bool isKnown = std::ranges::contains(candidate.counted, voter, &CountedVote::voter);
     if (!isKnown)
         candidate.counted.push_back({voter, m_world.n});
 }
@@ -245,8 +245,7 @@ void ElectionCheck::checkQuorum(const NodeMirror& leader)
     const auto voted = [&](NodeIndex voter) {
         const bool yes = voter == self
             ? ownVote
-            : hasVotes && std::any_of(leader.counted.begin(), leader.counted.end(),
-                                      [&](const CountedVote& vote) { return vote.voter == voter; });
+            : hasVotes && std::ranges::contains(leader.counted, voter, &CountedVote::voter);
         votes += yes ? 1U : 0U;
         return yes;
     };
@@ -265,8 +264,7 @@ void ElectionCheck::checkQuorum(const NodeMirror& leader)
     }
     std::vector<std::uint64_t> events{m_world.n};
     if (hasVotes) {
-        for (const CountedVote& vote : leader.counted)
-            events.push_back(vote.event);
+        events.append_range(leader.counted | std::views::transform(&CountedVote::event));
     }
     m_world.report({.property = Property::Quorum, .code = "no-majority-of-votes", .nodes = {leader.id},
                     .term = leader.term, .events = std::move(events),

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/check/liveness.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::check {
 
@@ -99,9 +100,7 @@ const Configuration* LivenessMonitor::newestConfiguration() const
 
 Configuration LivenessMonitor::newestConfigurationOfAll() const
 {
-    std::set<NodeId> all;
-    for (const auto& [id, node] : m_nodes)
-        all.insert(id);
+    const auto all = m_nodes | std::views::keys | std::ranges::to<std::set>();
     const Configuration* newest = newestConfiguration(all);
     return newest != nullptr ? *newest : Configuration();
 }

@@ -7,6 +7,7 @@
 #include "raftcore/trace/observe/virtualtime.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace raft::check {
@@ -344,8 +345,7 @@ void MessageCheck::leads(const NodeId& leader, const NodeId& to, Term term)
     if (reign.grants.size() + 1 < m_majority) {
         const auto own = node.candidacies.find(term);
         std::vector<std::uint64_t> events{own == node.candidacies.end() ? 0 : own->second};
-        for (const auto& [voter, n] : reign.grants)
-            events.push_back(n);
+        events.append_range(reign.grants | std::views::values);
         report(Property::Quorum, "led-without-majority", leader, {term, Index()}, std::move(events),
                {{"have", reign.grants.size() + 1}, {"needed", m_majority}});
     }

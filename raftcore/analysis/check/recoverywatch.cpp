@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::check {
 
@@ -80,9 +81,7 @@ void RecoveryWatch::begin(Time now)
     m_looked = m_liveness.findings().size();
     if (!isFair())
         return m_liveness.disturbed();
-    std::vector<NodeId> all;
-    for (const auto& [id, node] : m_nodes)
-        all.push_back(id);
+    auto all = m_nodes | std::views::keys | std::ranges::to<std::vector>();
     m_liveness.healed(now, std::move(all));
 }
 

@@ -11,16 +11,6 @@ namespace raft::index {
 using namespace trace;
 namespace command = cluster::command;
 
-namespace {
-
-template <class... Kind>
-bool isAnyOf(const auto& variant)
-{
-    return (std::holds_alternative<Kind>(variant) || ...);
-}
-
-} // namespace
-
 Actions::Actions(const DataCenters& atStart) : m_dataCenters(std::make_shared<const DataCenters>(atStart))
 {
     m_all.push_back({.dataCenters = m_dataCenters});
@@ -38,7 +28,7 @@ std::optional<std::size_t> Actions::trigger(const Event& event)
     std::optional<std::size_t> action;
     const auto consider = [&](std::size_t position) {
         FaultSpan& span = m_faults[position];
-        if (isAnyOf<Kind...>(span.fault) && targetOf(span.fault) == event.node) {
+        if (holdsAny<Kind...>(span.fault) && targetOf(span.fault) == event.node) {
             span.armedUntil = std::min(span.armedUntil, event.n);
             action = span.action;
         }
@@ -107,7 +97,7 @@ std::vector<PeriodFault> Actions::activeFaults() const
     for (const std::size_t position : healedIn(m_now.value_or(Time()), Time::max())) {
         const FaultSpan& span = m_faults[position];
         if (!span.repeat && span.from == span.to
-            && isAnyOf<fault::Wipe, fault::RollBack, fault::Rot>(span.fault))
+            && holdsAny<fault::Wipe, fault::RollBack, fault::Rot>(span.fault))
             add(span.action, span.fault, {}, false);
     }
     std::ranges::stable_sort(active, {}, &PeriodFault::action);
@@ -188,11 +178,11 @@ void Actions::takeCommand(const CommandGiven& given, const Event& event)
         return;
     // What is set at the first instant is how the cluster was built, and no change.
     const bool changesSettings =
-        isAnyOf<command::Tune, command::SetRule, command::ElectionsByHand, command::SetDataCenters>(*read)
+        holdsAny<command::Tune, command::SetRule, command::ElectionsByHand, command::SetDataCenters>(*read)
         && event.t != m_all.front().from;
     if (changesSettings
-        || isAnyOf<command::Transfer, command::TimeOutNode, command::AddNode, command::ChangeMembers,
-                   command::ForceRecovery>(*read)) {
+        || holdsAny<command::Transfer, command::TimeOutNode, command::AddNode, command::ChangeMembers,
+                    command::ForceRecovery>(*read)) {
         Action& action = m_all[actionOfInstant(event)];
         action.commands.push_back(given.command);
         action.commandEvents.push_back(event.n);
@@ -219,10 +209,10 @@ std::optional<Actions::Origin> Actions::earlierOrigin(const FaultBegan& began) c
     if (m_given.fault)
         return std::nullopt;
     const auto leadsToIt = [&](const FaultSpan& earlier) {
-        if (!isAnyOf<fault::Down>(began.fault))
+        if (!holdsAny<fault::Down>(began.fault))
             return earlier.healed > m_given.event && m_given.event != 0 && !targetOf(earlier.fault);
         return targetOf(earlier.fault) == targetOf(began.fault)
-            && isAnyOf<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot>(earlier.fault);
+            && holdsAny<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot>(earlier.fault);
     };
     std::optional<Origin> found;
     const auto consider = [&](std::size_t position) {
@@ -274,7 +264,7 @@ void Actions::begin(const FaultBegan& began, const Event& event)
     m_acting[began.id] = m_faults.size();
     m_faults.push_back({began.id, began.fault, event.t, std::nullopt, action.lane, event.n, 0, began.repeat,
                         origin.action, origin.command});
-    if (isAnyOf<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::LoseWrites, fault::TearWrites>(
+    if (holdsAny<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::LoseWrites, fault::TearWrites>(
             began.fault))
         m_faults.back().armedUntil = UINT64_MAX;
 }

@@ -91,8 +91,7 @@ std::optional<Duration> Leadership::observe(const trace::Event& event, std::size
     if (m_claims.empty())
         m_claims.push_back({event.t});
     const auto* role = std::get_if<RoleChanged>(&event.body);
-    const bool restarts = std::holds_alternative<trace::Started>(event.body)
-        || std::holds_alternative<trace::Stopped>(event.body);
+    const bool restarts = holdsAny<trace::Started, trace::Stopped>(event.body);
     const std::optional<Term> candidacy = candidacyIn(event);
     noteBallot(event, candidacy.has_value());
     if ((!role && !restarts && !candidacy) || event.node.isEmpty())

@@ -5,6 +5,7 @@
 #include "raftcore/cluster/packets/packetrules.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::index {
 
@@ -152,9 +153,7 @@ LinkEffect sumOfFaults(std::span<const Fault* const> faults, const SentMessage& 
     EffectSum sum;
     for (auto each = faults.begin(); each != faults.end(); ++each) {
         const Fault& what = **each;
-        const bool addsUp = std::holds_alternative<fault::Cut>(what)
-            || std::holds_alternative<fault::Partition>(what) || std::holds_alternative<fault::Hold>(what)
-            || std::holds_alternative<fault::PacketRule>(what);
+        const bool addsUp = holdsAny<fault::Cut, fault::Partition, fault::Hold, fault::PacketRule>(what);
         const auto replacesIt = [&](const Fault* newer) {
             return newer->index() == what.index() && selectsMessage(*newer, message, parties);
         };
@@ -167,20 +166,8 @@ LinkEffect sumOfFaults(std::span<const Fault* const> faults, const SentMessage& 
 
 std::vector<const Fault*> activeFaultsIn(const ClusterState& state)
 {
-    std::vector<const Fault*> faults;
-    faults.reserve(state.faults.size());
-    for (const ActiveFault& active : state.faults)
-        faults.push_back(&active.fault);
-    return faults;
-}
-
-std::vector<NodeId> nodeIdsIn(const ClusterState& state)
-{
-    std::vector<NodeId> nodes;
-    nodes.reserve(state.nodes.size());
-    for (const NodeState& node : state.nodes)
-        nodes.push_back(node.id);
-    return nodes;
+    return state.faults | std::views::transform([](const ActiveFault& active) { return &active.fault; })
+        | std::ranges::to<std::vector<const Fault*>>();
 }
 
 bool isPacketRule(const Fault* what)
@@ -203,7 +190,7 @@ LinkFaults::LinkFaults(std::vector<const Fault*> faults, const std::vector<NodeI
 }
 
 LinkFaults::LinkFaults(const ClusterState& state, Time now)
-    : LinkFaults(activeFaultsIn(state), nodeIdsIn(state),
+    : LinkFaults(activeFaultsIn(state), state.nodeIds(),
                  state.leader() != nullptr ? std::optional(state.leader()->id) : std::nullopt, now)
 { }
 

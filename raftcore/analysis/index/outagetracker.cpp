@@ -2,6 +2,7 @@
 #include "raftcore/analysis/index/outagetracker.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::index {
 
@@ -184,8 +185,7 @@ void OutageTracker::list(Stretch& stretch, Time from, std::uint64_t began)
         if (const FaultSpan& fault = m_timeline->faults()[position]; fault.to > from || fault.from >= from)
             outage.faults.push_back(position);
     }
-    for (const auto& [id, position] : m_timeline->actions().acting())
-        outage.faults.push_back(position);
+    outage.faults.append_range(m_timeline->actions().acting() | std::views::values);
     std::ranges::sort(outage.faults);
     outage.trigger = triggerOf(outage);
 }

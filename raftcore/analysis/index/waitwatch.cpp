@@ -11,11 +11,6 @@ using How = LeaderLoss::How;
 
 namespace {
 
-bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
 std::optional<How> resignationFor(const Why& reason)
 {
     if (std::holds_alternative<why::HigherTerm>(reason))
@@ -161,7 +156,9 @@ const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
     const auto doesWithout = [&](const std::vector<NodeId>& slow) {
         return judge()
             .count(leader, members,
-                   [&](const NodeId& id) { return isAmong(quorum.voters, id) && !isAmong(slow, id); })
+                   [&](const NodeId& id) {
+                       return std::ranges::contains(quorum.voters, id) && !std::ranges::contains(slow, id);
+                   })
             .isEnough();
     };
     const std::array kinds{&quorum.slowDisks, &quorum.slowLinks, &quorum.slowNodes};
@@ -173,7 +170,7 @@ const WaitWatch::Quorum& WaitWatch::quorumOf(const NodeId& leader)
     if (harmless.size() < kinds.size() || doesWithout(all))
         std::ranges::for_each(harmless, [](std::vector<NodeId>* slow) { slow->clear(); });
     if (isSlowedBy.operator()<fault::SlowNode>(leader)
-        && !isAmong(quorum.slowNodes, leader)) // Everything passes through it.
+        && !std::ranges::contains(quorum.slowNodes, leader)) // Everything passes through it.
         quorum.slowNodes.push_back(leader);
     return quorum;
 }
@@ -223,7 +220,7 @@ Wait WaitWatch::waitUnder(const NodeId& leader, const NodeId& writer)
             behind = voter;
         }
     }
-    const auto isReady = [&ready](const NodeId& voter) { return isAmong(ready, voter); };
+    const auto isReady = [&ready](const NodeId& voter) { return std::ranges::contains(ready, voter); };
     if (nearest && !judge().count(leader, *own.configuration, isReady).isEnough()) {
         wait.kind = Wait::Kind::Repair;
         wait.peer = behind;

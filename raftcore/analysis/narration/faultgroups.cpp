@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/useraction.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui {
 
@@ -133,8 +134,8 @@ std::vector<Fault> withDataCenters(std::vector<Fault> faults, const raft::trace:
 
 Text wordsOfFaults(const FaultGroup& group, const raft::trace::DataCenters& centers)
 {
-    std::vector<Fault> faults(group.size());
-    std::ranges::transform(group, faults.begin(), &raft::trace::ActiveFault::fault);
+    auto faults =
+        group | std::views::transform(&raft::trace::ActiveFault::fault) | std::ranges::to<std::vector>();
     return wordsOf(withDataCenters(std::move(faults), centers));
 }
 

@@ -5,6 +5,8 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/store.h"
 
+#include <ranges>
+
 namespace ui {
 
 using namespace raft;
@@ -14,9 +16,7 @@ namespace {
 // "S1, S2": without "and", for the narrow places where faults are listed.
 Text listed(const std::vector<NodeId>& nodes)
 {
-    TextList names;
-    for (const NodeId& node : nodes)
-        names.push_back(nameOrRole(node));
+    const auto names = nodes | std::views::transform(nameOrRole) | std::ranges::to<TextList>();
     return Text::join(names, ", ");
 }
 
@@ -52,9 +52,7 @@ std::optional<NodeId> loneNode(const trace::fault::Partition& partition)
 
 Text groups(const trace::fault::Partition& partition)
 {
-    TextList names;
-    for (const std::vector<NodeId>& group : partition.groups)
-        names.push_back(listed(group));
+    const auto names = partition.groups | std::views::transform(listed) | std::ranges::to<TextList>();
     return Text::join(names, " | ");
 }
 
@@ -88,9 +86,7 @@ Text packetType(std::string_view type)
 // "a packet rule that drops AppendEntries messages from the leader to S3 (only the next 2)"
 Text packetRule(const trace::fault::PacketRule& rule)
 {
-    TextList types;
-    for (const std::string& type : rule.types)
-        types.push_back(packetType(type));
+    const auto types = rule.types | std::views::transform(packetType) | std::ranges::to<TextList>();
     Text which = types.empty() ? Narrator::tr("packets") : Text::list(types);
     if (rule.fromParty != trace::Party::Listed || !rule.from.empty())
         which = Narrator::tr("%1 from %2", "packets, nodes").arg(which, party(rule.fromParty, rule.from));

@@ -18,11 +18,6 @@ struct NodeLabelTr {
     RAFT_TR_CONTEXT(ui::ClusterPainter)
 };
 
-bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
 // The words stand beside the voter, so they name the candidate wherever they are about it.
 Text denialText(raft::trace::Denial denial, const Text& candidate)
 {
@@ -75,9 +70,9 @@ Text remarkOn(const NodeState& node, const raft::Configuration* members)
     if (members == nullptr || !members->isJoint() || !members->isVoter(node.id)
         || node.configuration != *members)
         return {};
-    return !isAmong(members->voters, node.id)  ? NodeLabelTr::tr("old voter")
-        : !isAmong(members->outgoing, node.id) ? NodeLabelTr::tr("new voter")
-                                               : NodeLabelTr::tr("old and new voter");
+    return !std::ranges::contains(members->voters, node.id)  ? NodeLabelTr::tr("old voter")
+        : !std::ranges::contains(members->outgoing, node.id) ? NodeLabelTr::tr("new voter")
+                                                             : NodeLabelTr::tr("old and new voter");
 }
 
 Text ballotOf(const NodeState& node)

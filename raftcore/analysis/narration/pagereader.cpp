@@ -26,12 +26,6 @@ const T* as(const Event& event)
     return std::get_if<T>(&event.body);
 }
 
-template <class... T>
-bool is(const Why& reason)
-{
-    return (std::holds_alternative<T>(reason) || ...);
-}
-
 void sent(const PacketSent& packet, Role role, Acted& acted)
 {
     switch (raft::kindOf(packet.msg)) {
@@ -67,9 +61,9 @@ void sent(const PacketSent& packet, Role role, Acted& acted)
 
 void voted(const raft::VoteDecided& vote, Acted& acted)
 {
-    if (vote.granted && !vote.pre && !is<why::VoteRepeated>(vote.why))
+    if (vote.granted && !vote.pre && !raft::holdsAny<why::VoteRepeated>(vote.why))
         acted.set(Line::Vote);
-    if (is<why::OwnCandidacy>(vote.why))
+    if (raft::holdsAny<why::OwnCandidacy>(vote.why))
         return;
     if (vote.pre)
         acted.set(Line::PreVoteAnswer);
@@ -177,7 +171,7 @@ void Reader::elections(Node& node, const Event& event, Acted& acted)
 {
     if (const auto* term = as<raft::TermChanged>(event)) {
         acted.set(Line::Term);
-        if (node.role == Role::Candidate && is<why::ElectionTimeout>(term->why))
+        if (node.role == Role::Candidate && raft::holdsAny<why::ElectionTimeout>(term->why))
             acted.set(Line::TryAgain); // its role stays: no other event tells
     } else if (const auto* change = as<raft::RoleChanged>(event)) {
         role(node, *change, acted);
@@ -212,7 +206,7 @@ void Reader::role(Node& node, const raft::RoleChanged& change, Acted& acted)
     if (change.from == Role::Leader)
         node.isTimerFirst = true;
     if (change.to == Role::Leader
-        && !is<why::ElectionWon, why::Started>(change.why)) // an imported run gives no reason
+        && !raft::holdsAny<why::ElectionWon, why::Started>(change.why)) // an imported run gives no reason
         acted.set(Line::Win);
 }
 

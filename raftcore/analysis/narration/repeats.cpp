@@ -14,17 +14,11 @@ namespace {
 
 constexpr Duration quietPeriod{1'000'000};
 
-template <class... Types>
-bool isAnyOf(const auto& variant)
-{
-    return (std::holds_alternative<Types>(variant) || ...);
-}
-
 bool changesSituation(const Event& event)
 {
     if (const auto* change = std::get_if<RoleChanged>(&event.body))
         return change->to == Role::Leader || change->from == Role::Leader;
-    return isAnyOf<FaultBegan, FaultHealed, Started, Stopped, RuleSwitched, AdminGiven, Ended>(event.body);
+    return holdsAny<FaultBegan, FaultHealed, Started, Stopped, RuleSwitched, AdminGiven, Ended>(event.body);
 }
 
 } // namespace
@@ -44,10 +38,10 @@ std::optional<Repeats::Key> Repeats::keyOf(const Event& event, const PacketLooku
             return key(sent->to, 0, 0);
     } else if (const auto* ignored = std::get_if<MessageIgnored>(&event.body)) {
         // Each failed consistency check is one step in the repair of a log.
-        if (!isAnyOf<why::LogTooShort, why::TermMismatch>(ignored->why))
+        if (!holdsAny<why::LogTooShort, why::TermMismatch>(ignored->why))
             return key(ignored->from, ignored->message, ignored->why.index());
     } else if (const auto* vote = std::get_if<VoteDecided>(&event.body)) {
-        if (vote->pre || isAnyOf<why::VoteRepeated>(vote->why))
+        if (vote->pre || holdsAny<why::VoteRepeated>(vote->why))
             return key(vote->candidate, vote->term.value(), vote->why.index());
     } else if (const auto* change = std::get_if<RoleChanged>(&event.body)) {
         if (change->to == Role::PreCandidate

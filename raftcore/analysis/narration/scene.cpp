@@ -35,11 +35,6 @@ constexpr std::string_view userClient = "you";
 
 } // namespace
 
-bool isCampaigning(const NodeState& node)
-{
-    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
-}
-
 Text withMajority(const Text& count, std::size_t needed, std::size_t voters)
 {
     return (needed == voters / 2 + 1 ? SceneTr::tr("%1; a majority is %2", "2 votes, a number")

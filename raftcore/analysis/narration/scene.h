@@ -28,7 +28,6 @@ NodeLabel labelOf(const raft::trace::NodeState& node, const raft::trace::Cluster
                   NodeFacts facts);
 // What a node says while it is in focus, a line for each fact: "denied S3" with the reason, "old voter".
 Text noteOf(const raft::trace::NodeState& node, const raft::trace::ClusterState& state);
-bool isCampaigning(const raft::trace::NodeState& node);
 Text withMajority(const Text& count, std::size_t needed, std::size_t voters); // "2 votes; a majority is 3"
 
 // What the picture says about the whole cluster. Each is empty if there is nothing to say.

@@ -105,7 +105,7 @@ private:
     void addSides()
     {
         for (Side& side : sidesOf(m_state)) {
-            const Standing standing = standingOf(side, m_state);
+            const SideStanding standing = standingOf(side, m_state);
             m_scene.sides.push_back({std::move(side), standing});
         }
         TextList said;
@@ -115,8 +115,7 @@ private:
             for (auto& [nodes, standing] : m_scene.sides) {
                 if (standing.hasMajority != hasMajority)
                     continue;
-                if (!std::ranges::contains(said, standing.label)
-                    && take(hasMajority ? limit : maxCardLabels))
+                if (!std::ranges::contains(said, standing.label) && take(hasMajority ? limit : maxCardLabels))
                     said.push_back(standing.label);
                 else
                     standing.label = {};

@@ -58,7 +58,7 @@ struct Notice {
 
 struct SideLabel {
     Side nodes;
-    Standing standing; // Its label may be empty.
+    SideStanding standing; // Its label may be empty.
 };
 
 struct LogNote {

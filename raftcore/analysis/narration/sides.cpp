@@ -210,7 +210,7 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
     return best;
 }
 
-Standing standingOf(const Side& side, const ClusterState& state)
+SideStanding standingOf(const Side& side, const ClusterState& state)
 {
     const raft::index::Judge judge(state);
     const Head head = headOf(side, state, judge);

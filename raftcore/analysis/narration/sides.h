@@ -16,10 +16,10 @@ std::vector<Side> sidesOf(const raft::trace::ClusterState& state);
 // The place of each node, such that the nodes of a side are neighbors and few nodes have to move.
 std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t nodes, bool isRing);
 
-struct Standing {
+struct SideStanding {
     Text label;               // "majority, 3 of 5"
     bool hasMajority = false; // One of its nodes leads a majority of its own voters, or can win their votes.
 };
-Standing standingOf(const Side& side, const raft::trace::ClusterState& state);
+SideStanding standingOf(const Side& side, const raft::trace::ClusterState& state);
 
 } // namespace ui

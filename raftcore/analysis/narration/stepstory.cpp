@@ -259,8 +259,7 @@ private:
             && find<SnapshotNoted, TransferChanged, MembersChanging, LeaseChanged>() == nullptr;
         // Without checks, the node may have noted something that the trace does not show.
         if (isQuiet && m_input.msg && m_hasChecks) {
-            const bool isVote = std::holds_alternative<VoteAccepted>(*m_input.msg)
-                || std::holds_alternative<VoteRejected>(*m_input.msg);
+            const bool isVote = holdsAny<VoteAccepted, VoteRejected>(*m_input.msg);
             m_clauses.push_back(isVote ? tr("still needs more votes") : tr("changes nothing"));
         }
         m_story.sentence = sentence(text::of(m_node->id), listOf(m_clauses));
@@ -419,8 +418,7 @@ private:
         std::vector<Group> groups;
         const auto sends = all<PacketSent>();
         for (const PacketSent* sent : sends) {
-            const bool isRefusal = std::holds_alternative<EntriesRejected>(sent->msg)
-                || std::holds_alternative<VoteRejected>(sent->msg);
+            const bool isRefusal = holdsAny<EntriesRejected, VoteRejected>(sent->msg);
             if (isRefusal && find<MessageIgnored, VoteDecided>() != nullptr) // Another clause has said so.
                 continue;
             const Group own{nounOf(&sent->msg), repeatsLoss(sent->msg, sent->to)};

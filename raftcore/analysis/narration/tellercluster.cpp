@@ -49,10 +49,8 @@ bool isCommanded(const Event& event, const TraceStore* run)
         return false;
     bool found = false;
     run->forEach(std::max(run->firstAtOrAfter(event.t), event.n > furthest ? event.n - furthest : 1), event.n - 1, [&found](const Event& before) {
-        const bool isOfNode = std::holds_alternative<PacketSent>(before.body) || std::holds_alternative<PacketDelivered>(before.body)
-            || std::holds_alternative<PacketDuplicated>(before.body) || std::holds_alternative<TimerFired>(before.body)
-            || std::holds_alternative<Requested>(before.body) || std::holds_alternative<RequestsTaken>(before.body)
-            || std::holds_alternative<AdminGiven>(before.body);
+        const bool isOfNode = holdsAny<PacketSent, PacketDelivered, PacketDuplicated, TimerFired, Requested,
+                                       RequestsTaken, AdminGiven>(before.body);
         found = std::holds_alternative<CommandGiven>(before.body) || (found && !isOfNode);
         return true;
     });

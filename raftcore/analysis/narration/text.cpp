@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace ui::text {
 
@@ -65,10 +66,8 @@ Text inHex(std::string_view bytes)
 
 TextList namesOf(std::span<const raft::NodeId> list)
 {
-    TextList names;
-    for (const raft::NodeId& node : list)
-        names.push_back(of(node));
-    return names;
+    return list | std::views::transform([](const raft::NodeId& node) { return of(node); })
+        | std::ranges::to<TextList>();
 }
 
 } // namespace

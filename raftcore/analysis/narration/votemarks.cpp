@@ -171,7 +171,7 @@ Text about(const Seats& seats)
 
 bool isElectionInFocus(const ClusterState& state, raft::Time playhead, raft::Duration stay)
 {
-    const bool hasCandidate = std::ranges::any_of(state.nodes, isCampaigning);
+    const bool hasCandidate = std::ranges::any_of(state.nodes, raft::trace::isCampaigning);
     const raft::Time fresh = playhead - std::max(stay, state.tuning.electionTimeoutMin);
     const NodeState* own = state.node(state.viewpoint);
     const bool hasLeader = own != nullptr ? own->leader.has_value() : state.leader() != nullptr;

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/votetally.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::scene {
 
@@ -148,10 +149,7 @@ std::vector<NodeId> VoteTally::candidates() const
         for (const VoteAnswer& answer : record.answers)
             votes[answer.candidate] += answer.isGranted ? 1U : 0U;
     }
-    std::vector<NodeId> all;
-    all.reserve(votes.size());
-    for (const auto& [candidate, count] : votes)
-        all.push_back(candidate);
+    auto all = votes | std::views::keys | std::ranges::to<std::vector>();
     std::ranges::stable_sort(all, std::greater(), [&votes](const NodeId& id) { return votes.at(id); });
     return all;
 }

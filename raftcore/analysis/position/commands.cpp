@@ -9,12 +9,9 @@
 
 namespace raft::position {
 
-namespace {
+using namespace std::string_view_literals;
 
-bool isAmong(char character, std::string_view characters)
-{
-    return characters.contains(character);
-}
+namespace {
 
 std::string_view without(std::string_view text, std::string_view leading)
 {
@@ -45,7 +42,7 @@ std::size_t keyLength(std::string_view text)
     const std::string_view word = without(text, "\"'");
     for (const std::string_view key : {"command", "cmd", "op", "value", "data"}) {
         const std::string_view rest = without(word.substr(std::min(key.size(), word.size())), "\"' ");
-        if (toAsciiLower(word.substr(0, key.size())) == key && !rest.empty() && isAmong(rest.front(), ":="))
+        if (toAsciiLower(word.substr(0, key.size())) == key && !rest.empty() && ":="sv.contains(rest.front()))
             return text.size() - without(rest.substr(1), " ").size();
     }
     return 0;
@@ -61,7 +58,7 @@ std::size_t assignedValueAt(std::string_view text)
         if (!rest.starts_with(sign))
             continue;
         const std::string_view value = without(rest.substr(sign.size()), " ");
-        if (!value.empty() && isAmong(value.front(), "0123456789"))
+        if (!value.empty() && "0123456789"sv.contains(value.front()))
             return text.size() - value.size();
         return rest.size() + 1 == text.size() ? 1 + sign.size() : 0; // "a <- leader" points to a word.
     }
@@ -74,8 +71,8 @@ bool mentionsTerm(std::string_view command)
     const std::string text = toAsciiLower(command);
     for (std::size_t i = 0; i < text.size(); ++i) {
         const std::string_view rest = std::string_view(text).substr(i);
-        const bool beginsWord = i == 0 || isAmong(text[i - 1], " ([{");
-        const bool digitFollows = rest.size() > 1 && isAmong(rest[1], "0123456789");
+        const bool beginsWord = i == 0 || " ([{"sv.contains(text[i - 1]);
+        const bool digitFollows = rest.size() > 1 && "0123456789"sv.contains(rest[1]);
         if ((rest.front() == '@' && digitFollows)
             || (beginsWord && (rest.starts_with("term") || (rest.front() == 't' && digitFollows))))
             return true;
@@ -90,17 +87,17 @@ std::size_t endOfCommand(std::string_view text, std::string_view bracket, char j
     int depth = 0;
     char quote = 0;
     std::size_t end = assignedValueAt(text);
-    for (; end < text.size() && !isAmong(text[end], "\n\r\t"); ++end) {
+    for (; end < text.size() && !"\n\r\t"sv.contains(text[end]); ++end) {
         const char character = text[end];
-        if (quote != 0 || isAmong(character, "\"'")) {
+        if (quote != 0 || "\"'"sv.contains(character)) {
             quote = quote == 0 ? character : quote == character ? '\0' : quote;
             continue;
         }
-        depth += isAmong(character, "([{") ? 1 : isAmong(character, ")]}") ? -1 : 0;
+        depth += "([{"sv.contains(character) ? 1 : ")]}"sv.contains(character) ? -1 : 0;
         const bool endsAtBlank = bracket.empty() || beginsEntry(without(text.substr(end), " "), joint);
         if (depth < 0 || (bracket == "<" && character == '>') || text.substr(end).starts_with("\u27E9")
             || (depth == 0
-                && (isAmong(character, bracket.empty() ? ",;|/" : ",;|")
+                && ((bracket.empty() ? ",;|/"sv : ",;|"sv).contains(character)
                     || (character == ' ' && endsAtBlank))))
             break;
     }
@@ -114,7 +111,8 @@ WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket,
 {
     std::string_view text = without(rest, " ");
     // Outside an entry's brackets, a bar separates cells or logs.
-    const char joint = !text.empty() && isAmong(text.front(), isFirst ? ":,(|" : ":,(") ? text.front() : ' ';
+    const char joint =
+        !text.empty() && (isFirst ? ":,(|"sv : ":,("sv).contains(text.front()) ? text.front() : ' ';
     text = without(text.substr(joint == ' ' ? 0 : 1), " ");
     const std::size_t key = keyLength(text);
     const bool isJoined = joint == ':' && (!bracket.empty() || text.data() == rest.data() + 1);
@@ -134,7 +132,7 @@ WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket,
         || (joint == '(' && !without(text.substr(end), " ").starts_with(')')))
         return {};
     const std::string_view after = joint == '(' ? without(text.substr(end), " ").substr(1) : text.substr(end);
-    return {text.substr(0, end), rest.size() - after.size(), !isMarked && isAmong(joint, " (")};
+    return {text.substr(0, end), rest.size() - after.size(), !isMarked && " ("sv.contains(joint)};
 }
 
 std::string normalizedCommand(std::string command)
@@ -143,9 +141,9 @@ std::string normalizedCommand(std::string command)
         if (const std::size_t at = command.find(sign); at != std::string::npos)
             command.replace(at, sign.size(), "=");
     }
-    std::erase_if(command, [](char each) { return isAmong(each, "\"'"); });
+    std::erase_if(command, [](char each) { return "\"'"sv.contains(each); });
     const auto isOfWord = [](char each) {
-        return isAmong(toAsciiLower(each), "0123456789abcdefghijklmnopqrstuvwxyz");
+        return "0123456789abcdefghijklmnopqrstuvwxyz"sv.contains(toAsciiLower(each));
     };
     std::string normalized;
     for (std::size_t i = 0; i < command.size(); ++i) {

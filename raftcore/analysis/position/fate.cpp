@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <set>
 
 namespace raft::position {
@@ -173,8 +174,7 @@ void Fates::findBounds()
         for (std::size_t i = 0; i < start.size(); ++i)
             possible[i].insert(start[i]);
     }
-    for (const Prospects::Sender& sender : m_prospects.senders)
-        existing.insert(sender.log);
+    existing.insert_range(m_prospects.senders | std::views::transform(&Prospects::Sender::log));
     for (bool hasGrown = true; hasGrown;) {
         hasGrown = false;
         const auto send = [&](EntryId leader, std::set<EntryId>& follower) {
@@ -220,10 +220,11 @@ std::optional<Future> Fates::futureWhere(EntryId entry, bool isKept)
     for (const EntryId leader : m_leaders)
         key.push_back(isWanted(leader));
     // Neighboring entries share their futures, unless the last winner's log ends between them.
-    const auto known = m_futures.find(key);
-    if (known != m_futures.end() && (!known->second || isWanted(known->second->rounds.back().log)))
-        return known->second;
-    return m_futures[key] = FutureSearch(m_prospects.tree, isWanted).from(m_prospects.starts);
+    const auto [place, isNew] = m_futures.try_emplace(key);
+    std::optional<Future>& future = place->second;
+    if (isNew || (future && !isWanted(future->rounds.back().log)))
+        future = FutureSearch(m_prospects.tree, isWanted).from(m_prospects.starts);
+    return future;
 }
 
 Text Fates::proofOf(Fate fate, const Namer& nameOfVoter) const

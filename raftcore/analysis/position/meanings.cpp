@@ -171,8 +171,7 @@ private:
         const std::string lower = toAsciiLower(word.text);
         const auto parts = {"index", "idx",  "term", "comm",  "appl", "next", "match",
                             "prev",  "last", "lead", "voted", "cmd",  "value"};
-        return std::ranges::any_of(parts,
-                                   [&](const char* part) { return lower.contains(part); });
+        return std::ranges::any_of(parts, [&](const char* part) { return lower.contains(part); });
     }
 
     // "S1-S3", "a-c" or "followers" must not pass for one node.

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/position/exclusion.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace raft::position {
@@ -255,11 +256,9 @@ void addFates(Report& report)
 
 Nodes Report::electable() const
 {
-    Nodes nodes;
-    for (const Candidacy& candidacy : candidacies) {
-        if (candidacy.wins == true)
-            nodes.push_back(candidacy.node);
-    }
+    auto nodes = candidacies
+        | std::views::filter([](const Candidacy& candidacy) { return candidacy.wins == true; })
+        | std::views::transform(&Candidacy::node) | std::ranges::to<Nodes>();
     std::ranges::sort(nodes);
     return nodes;
 }

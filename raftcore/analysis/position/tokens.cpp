@@ -13,15 +13,12 @@
 
 namespace raft::position {
 
+using namespace std::string_view_literals;
+
 namespace {
 
 constexpr std::string_view termDigits = "0123456789";
 constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyz";
-
-bool isOneOf(char32_t character, std::u32string_view characters)
-{
-    return characters.contains(character);
-}
 
 bool beginsWithDigit(std::string_view text)
 {
@@ -48,7 +45,7 @@ bool isRuleOfTable(std::string_view line)
     while (isLong && !line.empty()) {
         const char32_t character = takeCharacter(line);
         const bool drawsBoxes = character >= U'\u2500' && character <= U'\u257F';
-        if (!drawsBoxes && !isOneOf(character, U"-=+|: \t"))
+        if (!drawsBoxes && !U"-=+|: \t"sv.contains(character))
             return false;
     }
     return isLong;
@@ -56,17 +53,17 @@ bool isRuleOfTable(std::string_view line)
 
 TokenKind kindOfCharacter(char32_t character)
 {
-    for (const auto& [characters, kind] : {std::pair(U"\n\r\v/|;\u2028", TokenKind::Break),
+    for (const auto& [characters, kind] : {std::pair(U"\n\r\v/|;\u2028"sv, TokenKind::Break),
                                            {U"-_\u2013\u2014\u2212\u2205", TokenKind::Empty},
                                            {U"?", TokenKind::Unknown},
                                            {U":=", TokenKind::Colon},
                                            {U",", TokenKind::Comma},
                                            {U"[({<\u27E8", TokenKind::Open},
                                            {U"])}>\u27E9", TokenKind::Close}}) {
-        if (isOneOf(character, characters))
+        if (characters.contains(character))
             return kind;
     }
-    if (character <= ' ' || isOneOf(character, U"\"`\u201C\u201D\uFEFF\u2022"))
+    if (character <= ' ' || U"\"`\u201C\u201D\uFEFF\u2022"sv.contains(character))
         return TokenKind::Space;
     return TokenKind::Word;
 }
@@ -78,8 +75,7 @@ std::string_view takeItemNumber(std::string_view& text)
     const std::size_t end = std::min(text.find_first_not_of(termDigits, begin), text.size());
     const std::size_t next = text.find_first_not_of(" \t", end + 1);
     if (end == begin || next == std::string_view::npos || next == end + 1
-        || (text[end] != '.' && text[end] != ')')
-        || std::string_view("\n\r/|;(").contains(text[next]))
+        || (text[end] != '.' && text[end] != ')') || std::string_view("\n\r/|;(").contains(text[next]))
         return {};
     return std::exchange(text, text.substr(next)).substr(begin, end - begin);
 }
@@ -240,7 +236,7 @@ private:
     {
         std::string_view rest = m_text;
         const bool wordFollows = !rest.empty() && kindOfCharacter(takeCharacter(rest)) == TokenKind::Word;
-        if (isOneOf(character, U"-_") && wordFollows)
+        if (U"-_"sv.contains(character) && wordFollows)
             return TokenKind::Word;
         if (character == '.' && m_isInWord && !wordFollows && m_previous != '.')
             return TokenKind::Space;
@@ -255,7 +251,7 @@ private:
     [[nodiscard]] bool endsBlank(char32_t character, bool endsCell) const
     {
         if (m_previous == '\t' && beginsRow())
-            return isOneOf(character, U"\n\r") && !m_tokens.empty(); // a blank row of a spreadsheet
+            return U"\n\r"sv.contains(character) && !m_tokens.empty(); // a blank row of a spreadsheet
         if (character != m_previous)
             return false;
         if (character == '\t')
@@ -266,7 +262,7 @@ private:
 
     void add(char32_t character)
     {
-        const bool isBorder = isOneOf(character, U"\t\u2502") || (character == '|' && m_hasBarCells)
+        const bool isBorder = U"\t\u2502"sv.contains(character) || (character == '|' && m_hasBarCells)
             || (character == ';' && m_hasSemicolonCells);
         const TokenKind kind = isBorder ? TokenKind::Space : kindInContext(character);
         const bool endsCell = isBorder || kind == TokenKind::Comma;
@@ -282,7 +278,7 @@ private:
         m_next.cell += isBorder || (endsCell && !m_isInBrackets) ? 1U : 0U;
         if (endsCell && character != '\t')
             m_next.separator = character;
-        if (isOneOf(character, U"\n\r"))
+        if (U"\n\r"sv.contains(character))
             m_next.line = std::exchange(m_next, {}).line + 1;
         m_isInWord = kind == TokenKind::Word;
         m_previous = character == ' ' ? m_previous : character;

@@ -279,9 +279,7 @@ private:
 
         remark(arrow.isCopy(), SequenceTr::tr("copy"));
         remark(isHeld, SequenceTr::tr("held"));
-        remark(ignored
-                   && (std::holds_alternative<raft::why::StaleTerm>(*ignored)
-                       || std::holds_alternative<raft::why::StaleReply>(*ignored)),
+        remark(ignored && (holdsAny<raft::why::StaleTerm, raft::why::StaleReply>(*ignored)),
                SequenceTr::tr("stale"));
         remark(arrow.end == Arrow::End::Lost, SequenceTr::tr("lost"));
         arrow.remark = measured(m_view, Text::join(remarks, ", "));
@@ -402,8 +400,7 @@ private:
         std::vector<const index::FaultSpan*> spans;
         for (const index::FaultSpan& span : m_run.timeline().faults()) {
             if (span.began <= m_plot.events.last && (span.healed == 0 || span.healed > m_plot.events.first)
-                && (std::holds_alternative<fault::Cut>(span.fault)
-                    || std::holds_alternative<fault::Partition>(span.fault)))
+                && (holdsAny<fault::Cut, fault::Partition>(span.fault)))
                 spans.push_back(&span);
         }
         std::vector<const Fault*> known;
@@ -424,9 +421,8 @@ private:
 
     [[nodiscard]] std::vector<bool> cutsOf(const std::vector<const Fault*>& faults, Time time) const
     {
-        std::vector<NodeId> nodes;
-        for (const index::NodeLife& node : m_run.timeline().nodes())
-            nodes.push_back(node.id);
+        const auto nodes = m_run.timeline().nodes() | std::views::transform(&index::NodeLife::id)
+            | std::ranges::to<std::vector>();
         const index::LinkFaults links(faults, nodes, std::nullopt, time);
         const auto isBlocked = [&](std::size_t from, std::size_t to) {
             return links.effectOn(nodes[from], nodes[to]).state == index::LinkState::Blocked;

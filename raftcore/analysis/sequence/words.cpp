@@ -278,8 +278,7 @@ std::optional<Incident> incidentOf(const View& view, const Event& event)
     const index::FaultSpan* span =
         healed != nullptr ? view.run.timeline().fault(healed->id, event.n) : nullptr;
     const Fault* what = began != nullptr ? &began->fault : span != nullptr ? &span->fault : nullptr;
-    if (what == nullptr || std::holds_alternative<fault::Down>(*what)
-        || std::holds_alternative<fault::Pause>(*what) || std::holds_alternative<fault::HoldTimer>(*what))
+    if (what == nullptr || holdsAny<fault::Down, fault::Pause, fault::HoldTimer>(*what))
         return std::nullopt;
     if (began == nullptr)
         return Incident{measured(view, SequenceTr::tr("healed"), Type::Small), Ink::Muted};

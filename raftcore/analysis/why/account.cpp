@@ -49,10 +49,7 @@ std::vector<Event> eventsToTell(const Evidence& evidence, std::size_t most)
         told.push_back(evidence.event(events.at(i - 1)).value_or(Event()));
     if (evidence.run.isOfLog() && !told.empty()) {
         std::ranges::sort(told.begin() + 1, told.end(), std::greater(), [](const Event& event) {
-            return std::tuple(hasReason(event),
-                              std::holds_alternative<RoleChanged>(event.body)
-                                  || std::holds_alternative<Stopped>(event.body),
-                              event.n);
+            return std::tuple(hasReason(event), holdsAny<RoleChanged, Stopped>(event.body), event.n);
         });
     }
     told.resize(std::min(told.size(), most));
@@ -132,7 +129,7 @@ bool tellLimit(Draft& draft, const Question& question, const NodeState* subject)
     if (const Nodes missing = unrecordedNodes(draft.evidence); !missing.empty()) {
         draft.limit(Tr::tr("This run has no recording of %1. Merge the recordings of all nodes.")
                         .arg(text::nodes(missing)));
-        if (isAnsweredByEvents(ask) && !(subject && isAmong(missing, subject->id)))
+        if (isAnsweredByEvents(ask) && !(subject && std::ranges::contains(missing, subject->id)))
             return false;
         draft.withholdVerdict(Tr::tr("This recording cannot tell, because it does not show what %1 did.")
                                   .arg(text::nodes(missing)));

@@ -164,7 +164,7 @@ bool tellSplitVote(Draft& draft, Term term)
         const NodeId& counter = candidates.front();
         return draft.judge
             .count(counter, configurationAt(evidence, counter, end),
-                   [&](const NodeId& id) { return choices.contains(id) && isAmong(candidates, choices[id]); })
+                   [&](const NodeId& id) { return choices.contains(id) && std::ranges::contains(candidates, choices[id]); })
             .isEnough();
     };
     if (rivals.size() < 2 || std::ranges::any_of(rivals, [&](const NodeId& id) { return isEnough({id}); }))
@@ -212,7 +212,7 @@ bool tellLateVote(Draft& draft, std::uint64_t since)
     const Nodes counted = votesOf(evidence, *campaign);
     const auto isNew = [&](const Event& event) {
         return termOfLateVote(event) == campaign->term
-            && !isAmong(counted, std::get<MessageIgnored>(event.body).from);
+            && !std::ranges::contains(counted, std::get<MessageIgnored>(event.body).from);
     };
     const auto first = evidence.event(
         evidence.first(evidence.all<MessageIgnored>(latest->node), campaign->ended, latest->n, isNew));
@@ -231,7 +231,7 @@ void tellCount(Draft& draft, const Campaign& campaign)
         return;
     const Nodes votes = votesOf(draft.evidence, campaign);
     const auto count = draft.judge.count(campaign.candidate, campaign.configuration,
-                                         [&](const NodeId& id) { return isAmong(votes, id); });
+                                         [&](const NodeId& id) { return std::ranges::contains(votes, id); });
     const auto& kind = campaign.pre ? says::asksForPreVotes
         : campaign.ended == 0       ? says::asksForVotes
                                     : says::askedForVotes;

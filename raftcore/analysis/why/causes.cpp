@@ -29,12 +29,6 @@ constexpr int timeoutsOfSearch = 20;
 // One more experiment for each cause goes back further, to leave its faults out altogether.
 constexpr int timeoutsOfPrevention = 100;
 
-template <class... Kind>
-bool isAnyOf(const auto& variant)
-{
-    return (std::holds_alternative<Kind>(variant) || ...);
-}
-
 cluster::Command commandAt(const Evidence& evidence, std::uint64_t n)
 {
     const auto command =
@@ -45,7 +39,7 @@ cluster::Command commandAt(const Evidence& evidence, std::uint64_t n)
 // Any change can make a run take another course by chance. So a fault is tried only if it can hold up the nodes in question.
 bool canHoldUp(const Fault& what, const Symptom& symptom, const ClusterState& state)
 {
-    if (isAnyOf<fault::Duplicate>(what))
+    if (holdsAny<fault::Duplicate>(what))
         return false;
     if (const auto target = targetOf(what))
         return symptom.peer.isEmpty() || target == symptom.node || target == symptom.peer;
@@ -59,7 +53,7 @@ bool canHoldUp(const Fault& what, const Symptom& symptom, const ClusterState& st
 // A full or broken disk counts before a write has struck it, because its node can acknowledge nothing any more.
 bool hasActedBy(const FaultSpan& span, std::uint64_t n)
 {
-    return span.mayMatterAt(n) || isAnyOf<fault::FullDisk, fault::BrokenDisk>(span.fault);
+    return span.mayMatterAt(n) || holdsAny<fault::FullDisk, fault::BrokenDisk>(span.fault);
 }
 
 // A crash point that was never reached could be reached in an experiment, and would then hide the real cause.
@@ -93,9 +87,9 @@ std::set<std::uint64_t> suspectedCommands(const Evidence& evidence, const Troubl
             commands.insert(span.command);
     }
     evidence.each(evidence.all<CommandGiven>(), since, trouble.last, [&](const Event& event) {
-        if (isAnyOf<command::Transfer, command::TimeOutNode, command::PinTimeout, command::ForgetLeader,
-                    command::ChangeMembers, command::HandlePacket, command::ReplayPacket,
-                    command::ForceRecovery>(commandAt(evidence, event.n)))
+        if (holdsAny<command::Transfer, command::TimeOutNode, command::PinTimeout, command::ForgetLeader,
+                     command::ChangeMembers, command::HandlePacket, command::ReplayPacket,
+                     command::ForceRecovery>(commandAt(evidence, event.n)))
             commands.insert(event.n);
     });
     commands.erase(0);
@@ -111,7 +105,7 @@ std::vector<Suspect> grouped(const Evidence& evidence, const std::set<std::uint6
     for (const std::uint64_t n : commands) {
         std::size_t at = suspects.size();
         if (const auto begun = cluster::faultBegunBy(commandAt(evidence, n));
-            begun && (areMany || isAnyOf<fault::Cut, fault::Hold>(*begun)))
+            begun && (areMany || holdsAny<fault::Cut, fault::Hold>(*begun)))
             at = groups.try_emplace({begun->index(), evidence.timeOf(n)}, at).first->second;
         suspects.resize(std::max(suspects.size(), at + 1));
         suspects[at].commands.push_back(n);
@@ -331,10 +325,10 @@ Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& co
             continue;
         }
         const Faults begun = faultsBegunBy(evidence, {n});
-        const Text name = isAnyOf<command::Transfer>(given) ? Tr::tr("the transfer at %1", "without …")
-            : isAnyOf<command::TimeOutNode>(given)          ? Tr::tr("the timeout by hand at %1", "without …")
-            : isAnyOf<command::ChangeMembers>(given) ? Tr::tr("the membership change at %1", "without …")
-                                                     : Tr::tr("your command at %1", "without …");
+        const Text name = holdsAny<command::Transfer>(given) ? Tr::tr("the transfer at %1", "without …")
+            : holdsAny<command::TimeOutNode>(given)   ? Tr::tr("the timeout by hand at %1", "without …")
+            : holdsAny<command::ChangeMembers>(given) ? Tr::tr("the membership change at %1", "without …")
+                                                      : Tr::tr("your command at %1", "without …");
         const Text time = text::clock(evidence.timeOf(n));
         if (begun.empty())
             names.push_back(name.arg(time));

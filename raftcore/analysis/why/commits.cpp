@@ -38,9 +38,7 @@ bool passes(const trace::Event& event, Index index)
 EntryPtr committedBy(const Evidence& evidence, const trace::Event& event, Index index)
 {
     const Why& why = std::get<CommitAdvanced>(event.body).why;
-    const bool isOfLog = std::holds_alternative<raft::why::QuorumReached>(why)
-        || std::holds_alternative<raft::why::LeaderCommit>(why)
-        || std::holds_alternative<raft::why::Unknown>(why);
+    const bool isOfLog = holdsAny<raft::why::QuorumReached, raft::why::LeaderCommit, raft::why::Unknown>(why);
     return isOfLog ? entryBefore(evidence, event, index) : nullptr;
 }
 

@@ -24,9 +24,10 @@ Text blockageOf(const Judge& judge, const NodeState& leader)
         return (leader.paused ? Tr::tr("%1 is paused") : Tr::tr("%1's disk is failing")).arg(who);
     const std::size_t voters = ruling.voters.size();
     const auto countWithout = [&](Obstacle obstacle) {
-        return judge.count(
-            leader.id, leader.configuration,
-            [hindered = ruling.votersWith(obstacle)](const NodeId& id) { return !isAmong(hindered, id); });
+        return judge.count(leader.id, leader.configuration,
+                           [hindered = ruling.votersWith(obstacle)](const NodeId& id) {
+                               return !std::ranges::contains(hindered, id);
+                           });
     };
     if (voters == 1 && ruling.votersWith(Obstacle::StalledDisk) == Nodes{leader.id})
         return Tr::tr("%1's disk is stalled").arg(who);
@@ -108,8 +109,8 @@ Text whyNoLeaderBriefly(const ClusterState& state, const raft::index::Timeline* 
         return Tr::tr("no leader: elections by hand");
     if (Text failures = timeline != nullptr ? failuresSoFar(state, *timeline) : Text(); !failures.isEmpty())
         return failures;
-    return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
-                                                           : Tr::tr("no leader");
+    return std::ranges::any_of(state.nodes, raft::trace::isCampaigning) ? Tr::tr("election under way")
+                                                                        : Tr::tr("no leader");
 }
 
 // It has uncommitted entries, but none from its own term, so it cannot commit them (§5.4.2).

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/why/evidence.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::why {
 
@@ -97,9 +98,8 @@ std::vector<Chip> chipsOf(const Timeline& timeline, const Cost& cost)
 
 Text nameOf(const Timeline& timeline, const Cost& cost)
 {
-    TextList names;
-    for (const Chip& chip : chipsOf(timeline, cost))
-        names.push_back(chip.words);
+    const auto names =
+        chipsOf(timeline, cost) | std::views::transform(&Chip::words) | std::ranges::to<TextList>();
     return names.empty() ? Tr::tr("no fault") : Text::join(names, Tr::tr("; ", "between clauses"));
 }
 
@@ -124,8 +124,7 @@ Text noteOf(const Timeline& timeline, const Cost& cost)
                            static_cast<int>(cost.caught)));
     if (cost.lags.empty())
         return note;
-    std::vector<NodeId> nodes(cost.lags.size());
-    std::ranges::transform(cost.lags, nodes.begin(), &raft::index::Lag::node);
+    auto nodes = cost.lags | std::views::transform(&raft::index::Lag::node) | std::ranges::to<std::vector>();
     const Text entries = text::of(std::ranges::max(cost.lags, {}, &raft::index::Lag::entries).entries);
     const Text ofOne = cost.lags.front().isOfDisk ? Tr::tr("The disk of %1 is %2 entries behind.")
                                                   : Tr::tr("%1 is %2 entries behind.");

@@ -8,6 +8,7 @@
 #include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::why {
 
@@ -200,11 +201,9 @@ std::vector<Claim> Draft::findVerdicts(const raft::index::Cost& period)
         return {};
     const Proof proof = evidence.prover ? evidence.prover(hypothesis) : unrepeatable();
     limit(proof.obstacle);
-    std::vector<Claim> claims;
-    claims.reserve(proof.verdicts.size());
-    for (const Verdict& verdict : proof.verdicts)
-        claims.push_back(says::blamed(verdict));
-    return claims;
+    return proof.verdicts
+        | std::views::transform([](const Verdict& verdict) { return says::blamed(verdict); })
+        | std::ranges::to<std::vector<Claim>>();
 }
 
 void Draft::findShortening(std::vector<Claim>& causes)

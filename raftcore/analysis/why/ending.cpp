@@ -56,8 +56,7 @@ bool isUncommittedSince(raft::Time since, const ClusterState& state, const NodeS
     const auto isProgress = [&leader](const Event& event) {
         const auto* appended = std::get_if<raft::EntryAppended>(&event.body);
         return event.node == leader.id
-            && (std::holds_alternative<raft::CommitAdvanced>(event.body)
-                || std::holds_alternative<raft::RoleChanged>(event.body)
+            && (raft::holdsAny<raft::CommitAdvanced, raft::RoleChanged>(event.body)
                 || (appended != nullptr && appended->index == leader.commitIndex.next()));
     };
     return leader.log.lastIndex() > leader.commitIndex && !hasHappenedSince(since, state, store, isProgress);
@@ -68,9 +67,8 @@ bool isCutOffSince(raft::Time since, const ClusterState& state, const NodeState&
                    const TraceStore& store)
 {
     const auto isChange = [](const Event& event) {
-        return std::holds_alternative<raft::trace::FaultBegan>(event.body)
-            || std::holds_alternative<raft::trace::Stopped>(event.body)
-            || std::holds_alternative<raft::CommitAdvanced>(event.body);
+        return raft::holdsAny<raft::trace::FaultBegan, raft::trace::Stopped, raft::CommitAdvanced>(
+            event.body);
     };
     return !raft::index::Judge(state).reachesMajority(leader)
         && !hasHappenedSince(since, state, store, isChange);
@@ -115,8 +113,7 @@ std::uint64_t lastEventOfTest(const TraceStore& store)
                   [&](const Event& event) {
                       if (std::holds_alternative<raft::trace::Stopped>(event.body))
                           stops.emplace_back(event.n, event.t);
-                      else if (std::holds_alternative<raft::trace::Started>(event.body)
-                               || std::holds_alternative<raft::trace::Witnessed>(event.body))
+                      else if (raft::holdsAny<raft::trace::Started, raft::trace::Witnessed>(event.body))
                           stops.clear();
                       return true;
                   });

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ranges>
 #include <utility>
 
 namespace ui::why {
@@ -209,16 +210,6 @@ bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
     return holds(state.rulesOn) || defaults.isOn(rule);
 }
 
-bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
-bool isCampaigning(const NodeState& node)
-{
-    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
-}
-
 bool isRunning(const NodeState* node)
 {
     return node && node->up && !node->paused;
@@ -345,8 +336,7 @@ Text Reason::toText() const
 Text Answer::toText() const
 {
     TextList lines{question.words, verdict};
-    for (const Reason& reason : reasons)
-        lines.push_back(reason.toText());
+    lines.append_range(reasons | std::views::transform(&Reason::toText));
     if (!help.isEmpty())
         lines.push_back(help);
     if (!limit.isEmpty())

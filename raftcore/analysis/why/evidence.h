@@ -115,8 +115,6 @@ struct Tr {
 };
 
 bool isOn(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // an empty node: the cluster
-bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node);
-bool isCampaigning(const raft::trace::NodeState& node);
 bool leads(const raft::trace::NodeState* node); // up, and in the role of leader
 bool leadsItsTerm(const raft::trace::NodeState& node); // A leader adopts a higher term one event before it steps down.
 bool isRunning(const raft::trace::NodeState* node); // up, and not paused

@@ -8,6 +8,7 @@
 #include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::why {
 
@@ -57,8 +58,7 @@ Text unsoundDisk(const Evidence& evidence)
             : nullptr;
         if (node == nullptr)
             continue;
-        const bool isDamaged = std::holds_alternative<fault::TearWrites>(span.fault)
-            || std::holds_alternative<fault::Rot>(span.fault);
+        const bool isDamaged = holdsAny<fault::TearWrites, fault::Rot>(span.fault);
         const bool isWiped = std::holds_alternative<fault::Wipe>(span.fault)
             && (node->hasLostDisk() || node->disk.log.lastIndex().isZero());
         if (isWiped || (isDamaged && span.actsAt(evidence.state.n)))
@@ -101,11 +101,9 @@ Claim fateClaim(Fate fate, const NodeState& node, Index index)
 
 void tellWhoKnows(Draft& draft, const NodeState& holder, Index index)
 {
-    Nodes knowing;
-    for (const NodeState& node : draft.state.nodes) {
-        if (node.up && node.commitIndex >= index)
-            knowing.push_back(node.id);
-    }
+    const auto knowing = draft.state.nodes
+        | std::views::filter([&](const NodeState& node) { return node.up && node.commitIndex >= index; })
+        | std::views::transform(&NodeState::id) | std::ranges::to<Nodes>();
     draft.say(says::committedAndSafe(index, holder.id));
     if (!knowing.empty())
         draft.say(says::knownCommitted(knowing, index));

@@ -72,9 +72,7 @@ void tellMildCost(Draft& draft, const NodeState& leader, const ActiveFault& faul
 void tellUnwrittenDisk(Draft& draft, const FaultSpan& span)
 {
     const auto node = targetOf(span.fault);
-    if (!node
-        || !(std::holds_alternative<fault::FullDisk>(span.fault)
-             || std::holds_alternative<fault::BrokenDisk>(span.fault))
+    if (!node || !(holdsAny<fault::FullDisk, fault::BrokenDisk>(span.fault))
         || draft.evidence.all<Stopped, Started>(*node).before(span.healed) > span.began
         || draft.evidence.all<Stopped>(*node).before(span.began)
             > draft.evidence.all<Started>(*node).before(span.began))
@@ -158,7 +156,7 @@ void tellHangingRequests(Draft& draft)
     Nodes nodes;
     for (const PendingRequest& each : draft.state.requests) {
         if (draft.state.t - each.askedAt > draft.state.tuning.electionTimeoutMax
-            && !isAmong(nodes, each.node))
+            && !std::ranges::contains(nodes, each.node))
             nodes.push_back(each.node);
     }
     if (!nodes.empty())

@@ -176,7 +176,7 @@ Text faultNames(const std::vector<Fault>& faults)
         for (const Fault& other : faults) {
             if (kindName(other) != kind)
                 continue;
-            if (const auto node = targetOf(other); node && !isAmong(nodes, *node))
+            if (const auto node = targetOf(other); node && !std::ranges::contains(nodes, *node))
                 nodes.push_back(*node);
             hasOtherLinks = hasOtherLinks || onItsLinks(kind, other) != onItsLinks(kind, what);
         }

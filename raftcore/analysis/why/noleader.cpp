@@ -86,12 +86,12 @@ void tellElection(Draft& draft)
     Nodes hopeless;
     for (const NodeState& node : state.nodes) {
         if (isRunning(&node) && isCampaigning(node))
-            (isAmong(winners, node.id) ? hopeful : hopeless).push_back(node.id);
+            (std::ranges::contains(winners, node.id) ? hopeful : hopeless).push_back(node.id);
     }
     // With shortcuts, a candidate that has lost is a follower again.
     const auto latest = lastCampaign(draft.evidence, {}, state.n);
     if (latest && latest->began > draft.evidence.last(draft.evidence.all(Milestone::Leader))
-        && !isAmong(hopeless, latest->candidate) && isRunning(state.node(latest->candidate)))
+        && !std::ranges::contains(hopeless, latest->candidate) && isRunning(state.node(latest->candidate)))
         hopeless.push_back(latest->candidate);
     const NodeState* front = frontRunner(draft, hopeful);
     const bool isOpen = front != nullptr && draft.judge.canWinItsElection(*front);

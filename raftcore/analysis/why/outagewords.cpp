@@ -7,6 +7,7 @@
 #include "raftcore/analysis/why/phasewords.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ui::why {
 
@@ -86,8 +87,7 @@ const FaultSpan* diskThatBegan(const Timeline& timeline, const Outage& outage)
     };
     for (const std::size_t position : outage.faults) {
         const FaultSpan& span = timeline.faults()[position];
-        const bool stopsNode = std::holds_alternative<trace::fault::FullDisk>(span.fault)
-            || std::holds_alternative<trace::fault::BrokenDisk>(span.fault);
+        const bool stopsNode = holdsAny<trace::fault::FullDisk, trace::fault::BrokenDisk>(span.fault);
         if (stopsNode && span.from <= outage.from && span.armedUntil != UINT64_MAX
             && isDownSoon(targetOf(span.fault).value_or(NodeId())))
             return &span;
@@ -208,8 +208,7 @@ TextList outageDetails(const Timeline& timeline, const Outage& outage, Time now)
         for (const raft::index::Phase& phase : phases)
             lines.push_back(why::wordsOf(timeline, phase).withLength());
     } else {
-        for (const PhaseWords& total : wordsOfTotals(timeline, phases))
-            lines.push_back(total.withLength());
+        lines.append_range(wordsOfTotals(timeline, phases) | std::views::transform(&PhaseWords::withLength));
     }
     return lines;
 }

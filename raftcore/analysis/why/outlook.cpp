@@ -68,8 +68,7 @@ bool isSteady(const ClusterState& state, cluster::Lab& lab)
                   fault::HoldTimer{}, fault::StallDisk{});
     };
     const auto isInput = [](const cluster::Item& item) {
-        return std::holds_alternative<cluster::item::StreamTick>(item)
-            || std::holds_alternative<cluster::item::RepeatDue>(item);
+        return holdsAny<cluster::item::StreamTick, cluster::item::RepeatDue>(item);
     };
     const NodeState* leader = state.leader();
     const auto mayMissHeartbeat = [&](const NodeState& node) {
@@ -216,8 +215,7 @@ Outlook LookAhead::find(Until until, const IsCanceled& isCanceled)
         if (m_goal.isReachedBy(event, until))
             outlook.at = event.t;
         meanwhile.hasSent = meanwhile.hasSent || std::holds_alternative<PacketSent>(event.body);
-        if (std::holds_alternative<TermChanged>(event.body)
-            || std::holds_alternative<CommitAdvanced>(event.body))
+        if (holdsAny<TermChanged, CommitAdvanced>(event.body))
             meanwhile.lastProgress = event.t;
     });
     std::uint64_t steps = 0; // They count too, because a step need not record an event.

@@ -7,6 +7,7 @@
 #include "raftcore/analysis/why/faultwords.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace ui::why {
@@ -247,9 +248,7 @@ std::vector<PhaseWords> wordsOfTotals(const Timeline& timeline, const raft::inde
 
 Text listOf(std::span<const PhaseWords> parts)
 {
-    TextList items;
-    for (const PhaseWords& part : parts)
-        items.push_back(part.withLength());
+    const auto items = parts | std::views::transform(&PhaseWords::withLength) | std::ranges::to<TextList>();
     return Text::join(items, Tr::tr("; ", "between clauses"));
 }
 

@@ -261,7 +261,7 @@ void tellSuccession(Draft& draft, const NodeState& leader)
     };
     const bool isNews = leader.paused
         || (!draft.judge.reachesMajority(leader)
-            && isMajority([&](const NodeId& id) { return isAmong(running, id); }));
+            && isMajority([&](const NodeId& id) { return std::ranges::contains(running, id); }));
     const bool isNeeded = isNews && std::ranges::none_of(draft.state.nodes, commits);
     if (isNeeded && tellIfNoneCanWin(draft) && leader.paused)
         tellLosers(draft, running);

@@ -38,7 +38,8 @@ bool tellLostDisks(Draft& draft)
     std::erase_if(lost, [&](const NodeId& id) {
         return draft.state.node(id) == nullptr || !isRecovering(evidence, *draft.state.node(id));
     });
-    const auto intact = draft.judge.count({}, members, [&](const NodeId& id) { return !isAmong(lost, id); });
+    const auto intact =
+        draft.judge.count({}, members, [&](const NodeId& id) { return !std::ranges::contains(lost, id); });
     if (intact.isEnough())
         return false;
     // A forced recovery ends with the node's next commit, or when the node stops.

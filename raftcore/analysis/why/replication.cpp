@@ -137,7 +137,7 @@ void tellShortfall(Draft& draft, const NodeState& leader, Index index)
     }
     const bool isBlocked = !draft.judge
                                 .count(leader.id, leader.configuration,
-                                       [&](const NodeId& id) { return hasIt(id) || isAmong(free, id); })
+                                       [&](const NodeId& id) { return hasIt(id) || std::ranges::contains(free, id); })
                                 .isEnough();
     if (!isBlocked)
         tellProgress(draft, leader, free, index);

@@ -233,7 +233,7 @@ void answerUnstable(Draft& draft)
             : std::nullopt;
         if (challenge || reasonAt<raft::why::QuorumLost>(evidence, leadership->ended))
             (challenge ? deposed : unheard).push_back(leadership);
-        if (challenge && !isAmong(challengers, challenge->node))
+        if (challenge && !std::ranges::contains(challengers, challenge->node))
             challengers.push_back(challenge->node);
     }
     if (deposed.size() > 1)

@@ -58,8 +58,7 @@ std::string keyOfWrite(std::uint64_t serial)
 
 bool isOfTheClock(const Command& command)
 {
-    return std::holds_alternative<command::SetRate>(command) || std::holds_alternative<command::Pause>(command)
-        || std::holds_alternative<command::Resume>(command) || std::holds_alternative<command::Step>(command);
+    return holdsAny<command::SetRate, command::Pause, command::Resume, command::Step>(command);
 }
 
 } // namespace raft::cluster

@@ -4,15 +4,16 @@
 #include "raftcore/cluster/commands/commandfields.h"
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/cluster/commands/verbs.h"
+#include "raftcore/consensus/wordtable.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
-#include "raftcore/trace/wordtable.h"
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::cluster {
 
@@ -26,12 +27,12 @@ constexpr std::array<std::string_view, 7> moveKinds{"election", "write", "heartb
 
 } // namespace
 
-std::string_view toString(HandlePacket::What what) { return trace::nameOf(hands, what); }
-std::string_view toString(Step::Until until) { return trace::nameOf(untils, until); }
-std::optional<HandlePacket::What> packetHandFromString(std::string_view text) { return trace::valueOf<HandlePacket::What>(hands, text); }
-std::optional<Step::Until> stepUntilFromString(std::string_view text) { return trace::valueOf<Step::Until>(untils, text); }
-std::string_view toString(Move::Kind kind) { return trace::nameOf(moveKinds, kind); }
-std::optional<Move::Kind> moveKindFromString(std::string_view text) { return trace::valueOf<Move::Kind>(moveKinds, text); }
+std::string_view toString(HandlePacket::What what) { return raft::nameOf(hands, what); }
+std::string_view toString(Step::Until until) { return raft::nameOf(untils, until); }
+std::optional<HandlePacket::What> packetHandFromString(std::string_view text) { return raft::valueOf<HandlePacket::What>(hands, text); }
+std::optional<Step::Until> stepUntilFromString(std::string_view text) { return raft::valueOf<Step::Until>(untils, text); }
+std::string_view toString(Move::Kind kind) { return raft::nameOf(moveKinds, kind); }
+std::optional<Move::Kind> moveKindFromString(std::string_view text) { return raft::valueOf<Move::Kind>(moveKinds, text); }
 
 } // namespace command
 
@@ -188,9 +189,8 @@ bool isFaultVerb(const Verb& verb) { return verb.option.name != nullptr && verb.
 
 std::string unknownCommand(const std::string& word)
 {
-    std::vector<std::string> words;
-    for (const Command& blank : blankCommands())
-        words.emplace_back(wordOf(blank));
+    auto words = blankCommands() | std::views::transform(wordOf)
+        | std::ranges::to<std::vector<std::string>>();
     for (const Verb& verb : verbsAndVariants()) {
         if (isFaultVerb(verb))
             words.emplace_back(verb.name);
@@ -229,10 +229,8 @@ Result<Planned> plannedFromJson(const JsonLines& lines, const Json& object)
 std::string_view wordOf(const Command& command)
 {
     static const std::vector<std::string_view> words = [] {
-        std::vector<std::string_view> all;
-        for (Command blank : blankCommands())
-            all.push_back(shapeOf(blank).word);
-        return all;
+        return blankCommands() | std::views::transform([&](Command blank) { return shapeOf(blank).word; })
+            | std::ranges::to<std::vector<std::string_view>>();
     }();
     return words[command.index()];
 }
@@ -321,10 +319,8 @@ Result<Command> commandFromTrace(std::string_view json)
 
 Result<std::vector<Planned>> scheduleFromJson(std::string_view text)
 {
-    const Result<JsonLines> lines = JsonLines::parse(text, files::limit::scheduleBytes);
-    if (!lines)
-        return lines.error();
-    return scheduleFromJson(*lines, lines->root());
+    return JsonLines::parse(text, files::limit::scheduleBytes)
+        .and_then([](const JsonLines& lines) { return scheduleFromJson(lines, lines.root()); });
 }
 
 Result<std::vector<Planned>> scheduleFromJson(const JsonLines& lines, const Json& list)

@@ -53,11 +53,10 @@ std::string nearestName(std::string_view typed, const std::vector<std::string>& 
     for (const std::string& name : names) {
         const std::string known = significantLetters(name);
         // "stall-disk" is as close to "disk-stall" as a typo is.
-        const bool isRotated =
-            word != known && word.size() == known.size() && (word + word).contains(known);
+        const bool isRotated = word != known && word.size() == known.size() && (word + word).contains(known);
         const std::size_t distance = isRotated ? 1 : editDistance(word, known);
-        const bool isPart = (word.size() >= 3 && known.contains(word))
-            || (known.size() >= 4 && word.starts_with(known));
+        const bool isPart =
+            (word.size() >= 3 && known.contains(word)) || (known.size() >= 4 && word.starts_with(known));
         // Swapped letters win a tie: "form" means "from" rather than "for".
         const std::size_t cost = 2 * distance + (word.size() == known.size() ? 0U : 1U);
         if ((isPart || distance <= word.size() / 3) && cost < best) {

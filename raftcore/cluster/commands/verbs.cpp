@@ -31,8 +31,7 @@ std::string_view verbNameOf(const Command& given)
 
 const Verb* verbIn(const std::vector<Verb>& all, std::string_view name)
 {
-    const auto found =
-        std::find_if(all.begin(), all.end(), [name](const Verb& verb) { return verb.name == name; });
+    const auto found = std::ranges::find(all, name, &Verb::name);
     return found == all.end() ? nullptr : &*found;
 }
 

@@ -154,8 +154,7 @@ private:
         changeLuckBy(recorded.at);
         runTo(recorded.at, recorded.after, recorded.earlier);
         // Once the runs are out of step, a packet's number means another packet.
-        const bool isOfOnePacket = std::holds_alternative<command::HandlePacket>(recorded.command)
-            || std::holds_alternative<command::ReplayPacket>(recorded.command);
+        const bool isOfOnePacket = holdsAny<command::HandlePacket, command::ReplayPacket>(recorded.command);
         if (!isOfOnePacket || m_lab.core().taken() == recorded.after)
             (void)m_lab.give(recorded.command);
         if (const auto fault = faultBegunBy(recorded.command);

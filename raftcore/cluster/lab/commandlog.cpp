@@ -68,8 +68,7 @@ bool CommandLog::hasStoppedNode(const trace::Fault& fault, std::uint64_t fork) c
     const Why& reason = std::prev(later)->why;
     if (std::holds_alternative<trace::fault::CrashAt>(fault))
         return std::holds_alternative<why::CrashedAt>(reason);
-    const bool failsWrites = std::holds_alternative<trace::fault::FullDisk>(fault)
-        || std::holds_alternative<trace::fault::BrokenDisk>(fault);
+    const bool failsWrites = holdsAny<trace::fault::FullDisk, trace::fault::BrokenDisk>(fault);
     return failsWrites && std::holds_alternative<why::DiskFailed>(reason);
 }
 

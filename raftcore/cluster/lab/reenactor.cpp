@@ -85,9 +85,8 @@ bool areSame(const trace::EventBody& made, const trace::EventBody& recorded)
 // Commands make such events, and little else.
 bool isOfCommands(const trace::EventBody& body)
 {
-    return std::holds_alternative<trace::FaultBegan>(body) || std::holds_alternative<trace::FaultHealed>(body) ||
-        std::holds_alternative<trace::AdminGiven>(body) || std::holds_alternative<trace::Requested>(body) ||
-        std::holds_alternative<trace::RuleSwitched>(body) || std::holds_alternative<trace::Noted>(body);
+    return holdsAny<trace::FaultBegan, trace::FaultHealed, trace::AdminGiven, trace::Requested,
+                    trace::RuleSwitched, trace::Noted>(body);
 }
 
 } // namespace

@@ -182,8 +182,7 @@ void LiveEngine::post(Item item)
     }
     if (std::holds_alternative<item::DiskOpened>(item))
         noteDisks();
-    const bool isOfTheWorld = std::holds_alternative<item::PacketAtNetwork>(item) ||
-        std::holds_alternative<item::DiskOpened>(item) || std::holds_alternative<item::DiskBroke>(item);
+    const bool isOfTheWorld = holdsAny<item::PacketAtNetwork, item::DiskOpened, item::DiskBroke>(item);
     if (isPaused() && isOfTheWorld) {
         m_core.handle(std::move(item));
     } else {
@@ -203,9 +202,8 @@ Result<Ok> LiveEngine::carryOut(const Command& command)
 // Timers, limits and rules: the cluster comes back with them when its directory is opened again.
 bool LiveEngine::isKept(const Command& command)
 {
-    return std::holds_alternative<command::Tune>(command) || std::holds_alternative<command::SetRule>(command)
-        || std::holds_alternative<command::ChangeMembers>(command) || std::holds_alternative<command::ElectionsByHand>(command)
-        || std::holds_alternative<command::SetDataCenters>(command);
+    return holdsAny<command::Tune, command::SetRule, command::ChangeMembers, command::ElectionsByHand,
+                    command::SetDataCenters>(command);
 }
 
 void LiveEngine::noteDisks()

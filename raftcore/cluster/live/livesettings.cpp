@@ -13,11 +13,6 @@ namespace raft::cluster {
 
 namespace {
 
-QString textOf(std::string_view name)
-{
-    return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
-}
-
 const QString nodeSettingsKey = QStringLiteral("nodeSettings");
 const QString rulesKey = QStringLiteral("rules");
 const QString foundersKey = QStringLiteral("founders");
@@ -30,15 +25,15 @@ void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& 
 {
     const auto put = [&settings, &tuning](const auto& field) {
         if constexpr (std::is_same_v<std::decay_t<decltype(tuning.*field.member)>, Duration>)
-            settings[textOf(field.name)] = qint64((tuning.*field.member).count());
+            settings[QString::fromUtf8(field.name)] = qint64((tuning.*field.member).count());
         else
-            settings[textOf(field.name)] = static_cast<qint64>(tuning.*field.member);
+            settings[QString::fromUtf8(field.name)] = static_cast<qint64>(tuning.*field.member);
     };
     std::apply([&put](const auto&... field) { (put(field), ...); }, RaftTuning::fields());
     QJsonObject unusual;
     for (const RuleInfo& info : allRulesAndChanges()) {
         if (rules.isOn(info.rule) != info.onByDefault)
-            unusual[textOf(info.name)] = rules.isOn(info.rule);
+            unusual[QString::fromUtf8(info.name)] = rules.isOn(info.rule);
     }
     if (unusual.isEmpty())
         settings.remove(rulesKey);
@@ -63,7 +58,7 @@ void keepDataCenters(const trace::DataCenters& centers, QJsonObject& settings)
 {
     const QJsonDocument written = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(command::SetDataCenters{centers})));
     forEachField(centers, [&](std::string_view name, const auto& list) {
-        settings.insert(textOf(name), list.empty() ? QJsonValue(QJsonValue::Undefined) : written[textOf(name)]);
+        settings.insert(QString::fromUtf8(name), list.empty() ? QJsonValue(QJsonValue::Undefined) : written[QString::fromUtf8(name)]);
     });
 }
 
@@ -94,11 +89,11 @@ void keepNodeSettings(const ClusterCore& core, QJsonObject& settings)
         if (node.ownTuning)
             keepSettings(*node.ownTuning, RuleBook(), own);
         for (const auto& [rule, on] : node.ownRules)
-            rules[textOf(toString(rule))] = on;
+            rules[QString::fromUtf8(toString(rule))] = on;
         if (!rules.isEmpty())
             own[rulesKey] = rules;
         if (!own.isEmpty())
-            nodes[textOf(id.view())] = own;
+            nodes[QString::fromUtf8(id.view())] = own;
     }
     if (nodes.isEmpty())
         settings.remove(nodeSettingsKey);
@@ -132,7 +127,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
     const auto take = [&settings, &found](const auto& field) {
         auto& value = found.*field.member;
         using Value = std::decay_t<decltype(value)>;
-        if (const qint64 kept = settings.value(textOf(field.name)).toInteger(-1); kept >= 0) {
+        if (const qint64 kept = settings.value(QString::fromUtf8(field.name)).toInteger(-1); kept >= 0) {
             if constexpr (std::is_same_v<Value, Duration>)
                 value = Duration(kept);
             else
@@ -142,7 +137,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
     std::apply([&take](const auto&... field) { (take(field), ...); }, RaftTuning::fields());
     const QJsonObject rules = settings.value(rulesKey).toObject(); // older directories have none
     for (const RuleInfo& info : allRulesAndChanges()) {
-        if (const QJsonValue kept = rules.value(textOf(info.name)); kept.isBool())
+        if (const QJsonValue kept = rules.value(QString::fromUtf8(info.name)); kept.isBool())
             found.rules.set(info.rule, kept.toBool());
     }
     if (areFair(found))

@@ -8,6 +8,7 @@
 #include "raftcore/text/text.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::cluster {
 
@@ -16,8 +17,6 @@ namespace {
 struct Tr {
     RAFT_TR_CONTEXT(Cluster)
 };
-
-Error error(const Text& text) { return Error{text.toStdString()}; }
 
 // Collects the first thing that is wrong.
 class Check {
@@ -100,7 +99,7 @@ private:
     void require(bool isFair, const Text& otherwise)
     {
         if (!isFair)
-            fail(error(otherwise));
+            fail(Error{otherwise});
     }
     void probability(std::uint64_t ppm)
     {
@@ -140,9 +139,7 @@ private:
     }
     static Text knownTypes()
     {
-        TextList names;
-        for (const std::string_view name : packetTypes())
-            names.emplace_back(name);
+        const auto names = packetTypes() | std::ranges::to<TextList>();
         return Text::join(names, ", ");
     }
 

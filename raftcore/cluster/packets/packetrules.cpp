@@ -94,8 +94,7 @@ std::optional<std::uint32_t> kindsOf(std::string_view type)
         if (each.name == type)
             return each.kinds;
     }
-    const std::optional<MessageKind> kind = messageKindFromString(type);
-    return kind ? std::optional(bitOf(*kind)) : std::nullopt;
+    return messageKindFromString(type).transform(bitOf);
 }
 
 PacketRule toNetwork(trace::FaultId id, const trace::fault::PacketRule& rule)

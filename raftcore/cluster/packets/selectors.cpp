@@ -19,11 +19,6 @@ namespace {
 constexpr std::string_view randomPrefix = "random-", followerPrefix = "follower-";
 constexpr std::array<std::string_view, 8> selectorWords{"leader", "candidate", "followers", "minority", "majority", "all", "up", "others"};
 
-bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
-{
-    return std::ranges::contains(nodes, node);
-}
-
 // "random-2" → 2
 std::optional<std::size_t> countOf(std::string_view name, std::string_view prefix)
 {
@@ -42,7 +37,7 @@ NodeId inLowerCase(const NodeId& name)
 
 std::vector<NodeId> allExcept(std::vector<NodeId> nodes, const std::vector<NodeId>& excluded)
 {
-    std::erase_if(nodes, [&](const NodeId& node) { return isIn(excluded, node); });
+    std::erase_if(nodes, [&](const NodeId& node) { return std::ranges::contains(excluded, node); });
     return nodes;
 }
 
@@ -53,7 +48,7 @@ std::vector<NodeId> drawNodes(std::size_t count, const std::vector<NodeId>& name
     for (const NodeId& node : context.nodes)
         lots.emplace_back(drawCoin(context.seed, CoinStream::Selector, coinKey(node), static_cast<std::uint64_t>(context.now.count())), node);
     std::sort(lots.begin(), lots.end());
-    std::stable_partition(lots.begin(), lots.end(), [&](const auto& each) { return !isIn(named, each.second); });
+    std::stable_partition(lots.begin(), lots.end(), [&](const auto& each) { return !std::ranges::contains(named, each.second); });
     std::vector<NodeId> chosen;
     for (std::size_t k = 0; k < std::min(count, lots.size()); ++k)
         chosen.push_back(lots[k].second);
@@ -96,8 +91,7 @@ Result<Ok> resolveList(std::vector<NodeId>& list, bool (*isDue)(std::string_view
         const std::vector<NodeId> found = isDue(name.view()) ? nodesMatching(name, named, context) : std::vector{name};
         if (found.empty())
             return nothingMatches(name, context.parties);
-        for (const NodeId& node : allExcept(found, chosen))
-            chosen.push_back(node);
+        chosen.append_range(allExcept(found, chosen));
     }
     list = std::move(chosen);
     return Ok{};
@@ -128,9 +122,8 @@ Result<Ok> resolveLists(const std::vector<std::vector<NodeId>*>& lists, bool are
 
 bool takesOneNode(const Command& given)
 {
-    return std::holds_alternative<command::Transfer>(given) || std::holds_alternative<command::AppendCommand>(given) ||
-        std::holds_alternative<command::AppendStream>(given) || std::holds_alternative<command::ConfigureClient>(given) ||
-        std::holds_alternative<command::RetryRequest>(given) || std::holds_alternative<command::ForceRecovery>(given);
+    return holdsAny<command::Transfer, command::AppendCommand, command::AppendStream, command::ConfigureClient,
+                    command::RetryRequest, command::ForceRecovery>(given);
 }
 
 // Isolating "followers" also cuts them off from each other, but a data center stays connected inside. The nodes that are left form one group.
@@ -157,7 +150,7 @@ NodeId oneNodeOf(const trace::DataCenter& center, const Command& given, const Se
 {
     const bool wantsFollower = std::holds_alternative<command::Transfer>(given);
     return std::ranges::max(center.nodes, {}, [&](const NodeId& node) {
-        return std::pair(wantsFollower && isIn(context.followers, node), isIn(context.up, node));
+        return std::pair(wantsFollower && std::ranges::contains(context.followers, node), std::ranges::contains(context.up, node));
     });
 }
 
@@ -204,7 +197,7 @@ SelectorContext selectorContextOf(const trace::ClusterState& state)
 
 std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>& named, const SelectorContext& context)
 {
-    if (isIn(context.nodes, name))
+    if (std::ranges::contains(context.nodes, name))
         return {name};
     const std::string_view word = name.view();
     const auto nth = [](const std::vector<NodeId>& nodes, std::size_t n) { return n <= nodes.size() ? std::vector{nodes[n - 1]} : std::vector<NodeId>(); };
@@ -234,7 +227,7 @@ std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>&
 
 NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes)
 {
-    if (name.isEmpty() || isIn(nodes, name))
+    if (name.isEmpty() || std::ranges::contains(nodes, name))
         return name;
     const NodeId lower = inLowerCase(name);
     if (isSelector(lower))

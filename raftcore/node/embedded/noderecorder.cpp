@@ -10,6 +10,8 @@
 #include <QFile>
 #include <QUrl>
 
+#include <ranges>
+
 namespace raft {
 
 namespace {
@@ -65,8 +67,7 @@ Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& ra
     header.cluster = options.cluster;
     header.configuration = raft.bootstrap;
     header.requestTimeout = options.requestTimeout;
-    for (const auto& [id, address] : options.members)
-        header.nodes.push_back(id);
+    header.nodes.append_range(options.members | std::views::keys);
     m_epoch = std::chrono::steady_clock::now();
     header.started = wallClockText();
 

@@ -14,9 +14,7 @@ namespace {
 
 bool isToLeader(const Message& message)
 {
-    return std::holds_alternative<EntriesAccepted>(message)
-        || std::holds_alternative<EntriesRejected>(message)
-        || std::holds_alternative<SnapshotReceived>(message);
+    return holdsAny<EntriesAccepted, EntriesRejected, SnapshotReceived>(message);
 }
 
 } // namespace

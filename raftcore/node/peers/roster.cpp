@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 #include <sstream>
 #include <utility>
 
@@ -208,11 +209,7 @@ void Roster::learnFounders(const std::vector<NodeId>& founders)
 
 std::vector<wire::DiskRecord> Roster::records() const
 {
-    std::vector<wire::DiskRecord> all;
-    all.reserve(m_disks.size());
-    for (const auto& [node, record] : m_disks)
-        all.push_back(record);
-    return all;
+    return m_disks | std::views::values | std::ranges::to<std::vector<wire::DiskRecord>>();
 }
 
 Roster Roster::inNotes(const std::string& notes)

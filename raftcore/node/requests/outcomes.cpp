@@ -239,8 +239,7 @@ void Requests::readRefused(const ReadRefused& refused)
     OpenRequest* pending = find(refused.request);
     if (pending == nullptr)
         return;
-    const bool isElsewhere = std::holds_alternative<why::NotLeader>(refused.why)
-        || std::holds_alternative<why::LeaderChanged>(refused.why);
+    const bool isElsewhere = holdsAny<why::NotLeader, why::LeaderChanged>(refused.why);
     if (isElsewhere && pending->isOwn())
         waitAgain(*pending); // Another leader may be found in time.
     else

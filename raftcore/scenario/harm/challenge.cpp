@@ -5,6 +5,7 @@
 #include "raftcore/scenario/harm/truerule.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::harm {
 
@@ -96,9 +97,7 @@ Result<Ok> checkChallenge(const scenario::Scenario& challenge)
 
 std::vector<Move> movesOfRun(const trace::TraceStore& run, std::uint64_t n)
 {
-    std::vector<Move> moves;
-    std::ranges::transform(timedMovesOf(run, n), std::back_inserter(moves), &TimedMove::move);
-    return moves;
+    return timedMovesOf(run, n) | std::views::transform(&TimedMove::move) | std::ranges::to<std::vector>();
 }
 
 std::unique_ptr<Game> gameAfter(const std::vector<Move>& moves, const cluster::LabOptions& cluster)

@@ -2,6 +2,7 @@
 #include "raftcore/scenario/harm/game.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::harm {
 
@@ -171,9 +172,7 @@ void Game::play(const Path& path)
 
 std::vector<Move> Game::moves() const
 {
-    std::vector<Move> all;
-    std::ranges::transform(m_turns, std::back_inserter(all), &Turn::move);
-    return all;
+    return m_turns | std::views::transform(&Turn::move) | std::ranges::to<std::vector>();
 }
 
 Search Game::searchFromHere(std::optional<MoreMoves> more)

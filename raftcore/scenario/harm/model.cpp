@@ -185,8 +185,7 @@ void Model::give(World& world, std::size_t place, Id input)
     const Step step =
         known != m_steps[before].end() && known->input == input ? *known : computeStep(before, place, input);
     world.nodes.at(place) = step.next;
-    for (const Id packet : std::span(m_sentInSteps).subspan(step.firstSent, step.sent))
-        m_played.sent.push_back(packet);
+    m_played.sent.append_range(std::span(m_sentInSteps).subspan(step.firstSent, step.sent));
     for (unsigned i = 0; i < step.writes; ++i)
         m_writers.push_back(place);
     m_played.hasAnsweredRead = m_played.hasAnsweredRead || step.answersRead;
@@ -257,8 +256,7 @@ Model::Step Model::computeStep(Id state, std::size_t place, Id input)
             takeWrite(node.disk, *write);
             ++step.writes;
         }
-        step.needsCheck = step.needsCheck || std::holds_alternative<CommitAdvanced>(effect)
-            || std::holds_alternative<LogTruncated>(effect);
+        step.needsCheck = step.needsCheck || holdsAny<CommitAdvanced, LogTruncated>(effect);
         step.answersRead = step.answersRead || std::holds_alternative<ReadReady>(effect);
     }
     step.sent = static_cast<std::uint16_t>(m_sentInSteps.size() - step.firstSent);

@@ -7,7 +7,7 @@
 #include "raftcore/trace/history.h"
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 
 namespace raft::harm {
 
@@ -110,8 +110,7 @@ Text wordsOfOtherLog(const Game& real, std::size_t node)
 std::optional<Parting> differenceOfGames(const Game& changed, const Game& real)
 {
     const std::size_t move = real.turns().size();
-    std::vector<std::size_t> nodes(real.model().size());
-    std::iota(nodes.begin(), nodes.end(), 0);
+    auto nodes = std::views::iota(0UZ, real.model().size()) | std::ranges::to<std::vector>();
     for (const std::size_t node : nodes) {
         const bool leads = changed.raftAt(node).role() == Role::Leader;
         if (leads == (real.raftAt(node).role() == Role::Leader))

@@ -57,8 +57,7 @@ void CommandHistory::take(const trace::Event& event, const trace::CommandGiven& 
 {
     const Result<cluster::Command> read = cluster::commandFromTrace(given.command);
     // Neither a note nor a client that stops waiting changes what the nodes do.
-    if (!read || std::holds_alternative<command::Note>(*read)
-        || std::holds_alternative<command::GiveUp>(*read))
+    if (!read || holdsAny<command::Note, command::GiveUp>(*read))
         return;
     m_latest = {event.n, event.t, *read};
     if (!std::holds_alternative<command::Inflict>(*read) && !healsOneFault(*read))

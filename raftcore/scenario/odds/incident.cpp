@@ -15,6 +15,7 @@
 #include "raftcore/trace/faultof.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::odds {
 
@@ -71,8 +72,8 @@ Text unrepeatablePartOf(const Moments& moments)
 bool isTrap(const trace::Fault& what)
 {
     const auto* rule = std::get_if<fault::PacketRule>(&what);
-    return std::holds_alternative<fault::CrashAt>(what) || std::holds_alternative<fault::FullDisk>(what)
-        || std::holds_alternative<fault::BrokenDisk>(what) || (rule != nullptr && rule->count > 0);
+    return holdsAny<fault::CrashAt, fault::FullDisk, fault::BrokenDisk>(what)
+        || (rule != nullptr && rule->count > 0);
 }
 
 // If a new leader is deposed at once, the next outage is luck that belongs to the same incident.
@@ -209,8 +210,7 @@ private:
 
     void copyFaults()
     {
-        for (const trace::ActiveFault& active : m_at.before.faults)
-            m_made.faults.push_back(active.fault);
+        m_made.faults.append_range(m_at.before.faults | std::views::transform(&trace::ActiveFault::fault));
         const Time start = m_made.at - m_made.leadIn;
         for (const trace::ActiveFault& active : m_at.start.faults) {
             const Duration lasts = active.until ? std::max(*active.until - start, Duration(1)) : Duration();

@@ -6,6 +6,7 @@
 #include "raftcore/scenario/odds/oddswords.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::odds {
 
@@ -90,8 +91,7 @@ Text sweptFaultWords(const SweepSetup& setup)
         return {};
     index::Action action;
     action.dataCenters = std::make_shared<trace::DataCenters>(setup.cluster.options.dataCenters);
-    for (const cluster::command::Inflict& each : setup.faults)
-        action.faults.push_back(each.fault);
+    action.faults.append_range(setup.faults | std::views::transform(&cluster::command::Inflict::fault));
     Text words = ui::nameOfAction(action, setup.cluster.options.nodes);
     const cluster::command::Inflict& given = setup.faults.front();
     if (given.every == Duration())

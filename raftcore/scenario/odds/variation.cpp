@@ -8,15 +8,11 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::odds {
 
 namespace {
-
-Error valueError(const Text& sentence)
-{
-    return {sentence.toStdString()};
-}
 
 QString withoutSpelling(std::string_view name)
 {
@@ -38,12 +34,12 @@ Result<Value> timeoutFromText(const QString& text)
     const std::optional<Duration> most = read(3);
     const std::optional<Duration> least = match.capturedLength(1) > 0 ? read(1) : most;
     if (!least || !most || *least > *most)
-        return valueError(
+        return Error{
             Tr::tr("%1 is not a range of timeouts. Write the shortest and the longest, such as 150-300ms.")
-                .arg(ui::text::data(text.toStdString())));
+                .arg(ui::text::data(text.toStdString()))};
     if (*most > longestTimeout)
-        return valueError(
-            Tr::tr("An election timeout can be at most %1 here.").arg(ui::text::duration(longestTimeout)));
+        return Error{
+            Tr::tr("An election timeout can be at most %1 here.").arg(ui::text::duration(longestTimeout))};
     return Value{.timeout = std::pair(*least, *most)};
 }
 
@@ -51,8 +47,7 @@ Result<Value> switchFromText(Rule rule, const QString& text)
 {
     const QString word = text.toLower();
     if (word != u"on" && word != u"off")
-        return valueError(
-            Tr::tr("A rule is “on” or “off”, and not %1.").arg(ui::text::data(text.toStdString())));
+        return Error{Tr::tr("A rule is “on” or “off”, and not %1.").arg(ui::text::data(text.toStdString()))};
     return Value{.rule = std::pair(rule, word == u"on")};
 }
 
@@ -63,8 +58,8 @@ Result<Value> ruleSetFromText(const QString& text)
     TextList names;
     for (const RuleSet each : allRuleSets)
         names.emplace_back(toString(each));
-    return valueError(Tr::tr("%1 is not a rule set. Choose one of: %2.")
-                          .arg(ui::text::data(text.toStdString()), Text::join(names, ", ")));
+    return Error{Tr::tr("%1 is not a rule set. Choose one of: %2.")
+                     .arg(ui::text::data(text.toStdString()), Text::join(names, ", "))};
 }
 
 void overrule(cluster::Command& given, const Value& value)
@@ -81,8 +76,7 @@ std::vector<const cluster::Command*> commandsOf(const Incident& incident)
     all.reserve(incident.nodeSettings.size() + incident.steps.size());
     for (const cluster::Command& each : incident.nodeSettings)
         all.push_back(&each);
-    for (const Step& step : incident.steps)
-        all.push_back(&step.command);
+    all.append_range(incident.steps | std::views::transform([](const Step& step) { return &step.command; }));
     return all;
 }
 
@@ -237,7 +231,7 @@ Result<std::vector<Value>> valuesFromText(std::string_view setting, std::string_
             values.push_back(*value);
     }
     if (values.empty() || values.size() > maxValues)
-        return valueError(Tr::tr("Give 1 to %1 values, with commas between them.").arg(maxValues));
+        return Error{Tr::tr("Give 1 to %1 values, with commas between them.").arg(maxValues)};
     return values;
 }
 
@@ -245,8 +239,8 @@ Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& value
 {
     for (const Value& value : values) {
         if (!isSlowerThanHeartbeat(incident, value))
-            return valueError(Tr::tr("The timeout %1 must be longer than the heartbeat interval of %2.")
-                                  .arg(value.words(), ui::text::duration(longestHeartbeat(incident))));
+            return Error{Tr::tr("The timeout %1 must be longer than the heartbeat interval of %2.")
+                             .arg(value.words(), ui::text::duration(longestHeartbeat(incident)))};
     }
     return Ok{};
 }

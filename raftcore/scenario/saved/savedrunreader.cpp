@@ -325,10 +325,9 @@ private:
 
 Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress)
 {
-    const auto lines = LineReader::open(path.toStdString());
-    if (!lines)
-        return lines.error();
-    return SavedRunReader(path, **lines, progress).read();
+    return LineReader::open(path.toStdString()).and_then([&](const auto& lines) {
+        return SavedRunReader(path, *lines, progress).read();
+    });
 }
 
 bool isSavedRun(const QString& path)
@@ -362,10 +361,7 @@ Result<trace::LoadedTrace> loadRun(const QString& path, const SaveProgress& prog
             loaded->store = withUnconfirmedAsWarnings(loaded->store);
         return loaded;
     }
-    const auto run = readSavedRun(path, progress);
-    if (!run)
-        return run.error();
-    return shownRecording(*run);
+    return readSavedRun(path, progress).transform(shownRecording);
 }
 
 std::shared_ptr<TraceStore> copyEvents(const TraceStore& from, std::uint64_t count, trace::Header header)

@@ -227,10 +227,9 @@ private:
 Result<Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
                          const SaveProgress& progress)
 {
-    const auto file = files::OutputFile::create(path.toStdString());
-    if (!file)
-        return file.error();
-    return SavedRunWriter(path, **file, run, events, progress).write();
+    return files::OutputFile::create(path.toStdString()).and_then([&](const auto& file) {
+        return SavedRunWriter(path, *file, run, events, progress).write();
+    });
 }
 
 std::uint64_t countCommonEvents(const TraceStore& one, const TraceStore& other, std::uint64_t limit)

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace raft::soak {
 
@@ -298,8 +299,7 @@ Case caseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length
     made.operations = planClients(options);
     std::vector<Operation> chaos = planChaos(options);
     made.operations.insert(made.operations.end(), std::make_move_iterator(chaos.begin()), std::make_move_iterator(chaos.end()));
-    for (Operation& operation : planLateTerms(options))
-        made.operations.push_back(std::move(operation));
+    made.operations.append_range(planLateTerms(options) | std::views::as_rvalue);
     return made;
 }
 
@@ -313,8 +313,7 @@ Case lostDisksCaseOf(std::uint64_t seed, const cluster::LabOptions& like, Durati
     const ChaosOptions options{.seed = seed, .nodes = like.nodes, .length = length, .least = Duration(1'000), .most = Duration(900'000), .members = members,
                                .latePackets = like.latePackets};
     made.operations = planClients(options);
-    for (Operation& operation : planLostDisks(options, made.lab.nodes))
-        made.operations.push_back(std::move(operation));
+    made.operations.append_range(planLostDisks(options, made.lab.nodes) | std::views::as_rvalue);
     for (Operation& operation : like.latePackets ? planLateTerms(options) : std::vector<Operation>())
         made.operations.push_back(std::move(operation));
     return made;

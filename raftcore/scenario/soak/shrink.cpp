@@ -5,6 +5,7 @@
 #include "raftcore/scenario/soak/chance.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace raft::soak {
@@ -222,8 +223,7 @@ private:
             return false;
         const std::size_t others = m_best.operations.size();
         Case candidate = m_best;
-        for (Operation& pin : timeoutsDrawn(m_best, m_goal))
-            candidate.operations.push_back(std::move(pin));
+        candidate.operations.append_range(timeoutsDrawn(m_best, m_goal) | std::views::as_rvalue);
         const auto before = std::tuple(m_best, m_found, m_outcome);
         if (!isTaken(std::move(candidate)))
             return false;
@@ -249,8 +249,7 @@ private:
         if (m_isOver || std::erase_if(candidate.operations, [deed](const Operation& each) { return chanceOf(each) == deed; }) == 0)
             return false;
         const std::size_t others = candidate.operations.size();
-        for (Operation& hit : packetsHit(m_best, deed, m_goal))
-            candidate.operations.push_back(std::move(hit));
+        candidate.operations.append_range(packetsHit(m_best, deed, m_goal) | std::views::as_rvalue);
         const auto before = std::tuple(m_best, m_found, m_outcome);
         if (!isTaken(std::move(candidate)))
             return false;

@@ -25,8 +25,7 @@ class Candidates {
 public:
     void add(std::string_view member, const std::string& value, std::string say)
     {
-        const std::string json =
-            std::string("{").append(jsonString(member)).append(":").append(value).append("}");
+        const std::string json = "{" + jsonString(member) + ":" + value + "}";
         Result<scenario::Condition> that = scenario::conditionFromText(json);
         if (that && say.size() <= scenario::longestText && m_seen.insert(json).second)
             m_parts.push_back({std::move(*that), std::move(say)});
@@ -39,7 +38,7 @@ public:
     void addAtLeast(std::string_view member, std::uint64_t number, const Text& say)
     {
         if (number > 0)
-            add(member, jsonString(std::string(">= ").append(std::to_string(number))), say.arg(number));
+            add(member, jsonString(">= " + std::to_string(number)), say.arg(number));
     }
 
     void addEvents(const trace::TraceStore& run, std::uint64_t start, std::uint64_t last)
@@ -81,14 +80,13 @@ public:
             std::string terms;
             for (Index i = node.log.firstIndex(); i <= node.log.lastIndex(); i = i.next())
                 terms.append(terms.empty() ? "" : ", ").append(std::to_string(node.log.at(i)->term.value()));
-            add(node.id, "log", std::string("[").append(terms).append("]"),
+            add(node.id, "log", "[" + terms + "]",
                 ErrorText::tr("The log of %1 has the terms %2").arg(node.id.view(), terms));
         }
         if (!node.up || node.keyValues->size() > mostKeys)
             return;
         for (const auto& [key, value] : *node.keyValues) {
-            add(node.id, "values",
-                std::string("{").append(jsonString(key)).append(":").append(jsonString(value)).append("}"),
+            add(node.id, "values", "{" + jsonString(key) + ":" + jsonString(value) + "}",
                 ErrorText::tr("%1 has applied %2 = %3").arg(node.id.view(), key, value));
         }
     }

@@ -5,6 +5,7 @@
 #include "raftcore/teaching/course/submission.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::course {
 
@@ -125,9 +126,8 @@ Text wordsOf(const DeadEnd& deadEnd, const std::vector<std::string>& goal, std::
 
 DeadEndFinder::DeadEndFinder(const Assignment& assignment) : m_assignment(assignment)
 {
-    std::vector<std::string> kinds;
-    for (const std::string& word : assignment.exercise().allow)
-        kinds.push_back(scenario::moveKindNamed(word));
+    auto kinds = assignment.exercise().allow | std::views::transform(scenario::moveKindNamed)
+        | std::ranges::to<std::vector<std::string>>();
     m_mayStart = std::ranges::count(kinds, "start") + std::ranges::count(kinds, "heal") > 0;
     for (const cluster::Planned& planned : assignment.options.schedule)
         kinds.push_back(scenario::moveKind(planned.command));

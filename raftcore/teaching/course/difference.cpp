@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <ranges>
 
 namespace raft::course {
 
@@ -61,10 +62,8 @@ Scenario goalOf(const scenario::Exercise& exercise)
 
 std::set<std::string> allowedIn(const scenario::Exercise& exercise)
 {
-    std::set<std::string> kinds;
-    for (const std::string& word : exercise.allow)
-        kinds.insert(scenario::moveKindNamed(word));
-    return kinds;
+    return exercise.allow | std::views::transform(scenario::moveKindNamed)
+        | std::ranges::to<std::set<std::string>>();
 }
 
 // An answer is known by its position. A text may be reworded, but not turn up at another one.

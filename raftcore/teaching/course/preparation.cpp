@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <ranges>
 #include <set>
 
 namespace raft::course {
@@ -83,8 +84,7 @@ std::set<NodeId> nodesNamedBy(const std::vector<Stop>& stops, const std::vector<
     for (const Stop& stop : stops) {
         for (const cluster::Command& command : stop.step.commands)
             std::ranges::copy(scenario::nodesIn(command), std::inserter(named, named.end()));
-        for (const auto& [name, node] : stop.step.as)
-            named.insert(node);
+        named.insert_range(stop.step.as | std::views::values);
         for (const NodeId& node : founders) {
             if (stop.step.caption.contains(node.view()) || isNamedBy(goal, node))
                 named.insert(node);

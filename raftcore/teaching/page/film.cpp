@@ -430,9 +430,8 @@ private:
 
     void narrate(const trace::Event& event)
     {
-        const bool isPacket = std::holds_alternative<trace::PacketDelivered>(event.body)
-            || std::holds_alternative<trace::PacketSent>(event.body)
-            || std::holds_alternative<trace::PacketLost>(event.body);
+        const bool isPacket =
+            holdsAny<trace::PacketDelivered, trace::PacketSent, trace::PacketLost>(event.body);
         const auto action = std::holds_alternative<trace::CommandGiven>(event.body)
             ? ui::userActionAt(m_run, event.n)
             : std::nullopt;

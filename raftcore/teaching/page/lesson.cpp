@@ -15,6 +15,7 @@
 #include "raftcore/trace/history.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace raft::page {
 
@@ -74,10 +75,8 @@ private:
 
     static Values namesOf(const std::vector<NodeId>& nodes)
     {
-        Values names;
-        for (const NodeId& node : nodes)
-            names.emplace_back(node.view());
-        return names;
+        return nodes | std::views::transform([](const NodeId& node) { return node.view(); })
+            | std::ranges::to<Values>();
     }
 
     [[nodiscard]] std::string told(const std::string& text, const Names& names = {}) const

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cmath>
+#include <ranges>
 #include <utility>
 
 namespace raft::page {
@@ -91,11 +92,9 @@ Value partsOfItem(const sequence::Item& item)
 Value partsOfSheet(const sequence::Sheet& sheet, bool hasUnfolded = false)
 {
     Values figures;
-    for (const sequence::Figure& figure : sheet.figures)
-        figures.push_back(partsOfFigure(figure));
+    figures.append_range(sheet.figures | std::views::transform(partsOfFigure));
     Values items;
-    for (const sequence::Item& item : sheet.items)
-        items.push_back(partsOfItem(item));
+    items.append_range(sheet.items | std::views::transform(partsOfItem));
     return Value::object({{"width", pixels(sheet.width)},
                           {"height", pixels(sheet.height)},
                           {"em", pixels(sheet.em)},

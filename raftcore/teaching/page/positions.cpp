@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::page {
 
@@ -27,11 +28,9 @@ Value rowsOf(const position::Report& report)
     Values rows;
     for (std::size_t i = 0; i < report.position.size(); ++i) {
         const position::Node& node = report.position[i];
-        Values marked;
-        for (const position::Cell& cell : report.occurrence.cells) {
-            if (cell.node == i)
-                marked.emplace_back(cell.index);
-        }
+        const auto marked = report.occurrence.cells
+            | std::views::filter([&](const position::Cell& cell) { return cell.node == i; })
+            | std::views::transform(&position::Cell::index) | std::ranges::to<Values>();
         rows.push_back(Value::object(
             {{"log", orNull(node.log)},
              {"isDown", node.isDown},

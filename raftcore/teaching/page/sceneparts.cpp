@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::page {
 
@@ -22,21 +23,16 @@ std::int64_t positionOf(const NodeId& id, const ClusterState& state)
 
 Values positionsOf(const std::vector<NodeId>& ids, const ClusterState& state)
 {
-    Values positions;
-    for (const NodeId& id : ids) {
-        if (state.node(id) != nullptr)
-            positions.emplace_back(positionOf(id, state));
-    }
-    return positions;
+    return ids | std::views::filter([&](const NodeId& id) { return state.node(id) != nullptr; })
+        | std::views::transform([&](const NodeId& id) { return positionOf(id, state); })
+        | std::ranges::to<Values>();
 }
 
 // The nodes and the links show these faults, so they need no words unless they repeat.
 bool isDrawn(const trace::ActiveFault& active)
 {
     using namespace trace::fault;
-    return !active.repeat
-        && (std::holds_alternative<Down>(active.fault) || std::holds_alternative<Pause>(active.fault)
-            || std::holds_alternative<Partition>(active.fault));
+    return !active.repeat && (holdsAny<Down, Pause, Partition>(active.fault));
 }
 
 Values noticesIn(const Scene& scene)

@@ -161,8 +161,7 @@ std::optional<Path> parsePath(std::string_view detail)
         }
         if (word.contains(':'))
             file = takeUntil(word, ':');
-        const std::uint64_t branch =
-            word.contains('?') ? numberIn(takeUntil(word, '?')) : 0;
+        const std::uint64_t branch = word.contains('?') ? numberIn(takeUntil(word, '?')) : 0;
         const std::uint64_t from = numberIn(takeUntil(word, '-'));
         if (from != 0)
             path.spans.push_back({file, from, std::max(from, numberIn(word)), branch});

@@ -5,6 +5,7 @@
 #include "app/addons/outside/cli/outsiderun.h"
 #include "app/addons/outside/golab/gooutput.h"
 #include "app/addons/outside/golab/virtual/replays.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/tr.h"
 #include "app/support/console.h"
@@ -191,12 +192,6 @@ private:
     bool m_hasOwnError = false, m_hasWarned = false;
 };
 
-int cannotRun(const raft::Error& error)
-{
-    Terminal::problem(QString::fromStdString(error.message));
-    return 3;
-}
-
 } // namespace
 
 void suggestVirtualTime(Terminal& terminal)
@@ -209,7 +204,7 @@ std::optional<int> runInVirtualTime(const OutsideArguments& arguments)
     watchForInterrupt();
     const auto build = raft::outside::buildVirtual(arguments.program, isInterrupted);
     if (!build)
-        return cannotRun(build.error());
+        return reportFileProblem(build.error(), 3);
     if (!(*build)->misfit.isEmpty()) {
         Terminal::problem((*build)->misfit);
         return std::nullopt;
@@ -219,7 +214,7 @@ std::optional<int> runInVirtualTime(const OutsideArguments& arguments)
     const raft::outside::TestRunner runner(*build, arguments.program, raft::scenario::monitors,
                                            isInterrupted);
     const auto tests = runner.selectedTests(arguments.show.trace.has_value());
-    return tests ? VirtualRuns(arguments, runner).run(*tests) : cannotRun(tests.error());
+    return tests ? VirtualRuns(arguments, runner).run(*tests) : reportFileProblem(tests.error(), 3);
 }
 
 } // namespace cli

@@ -5,6 +5,7 @@
 #include "raftcore/trace/observe/keyvaluewitness.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace addon::diagnosis {
@@ -157,8 +158,7 @@ Detected detectLockedApply(const Stacks& stacks, const Sighting* holder)
 Detected detectLockedWait(const Stacks& stacks, const Sighting* holder)
 {
     constexpr std::array<std::string_view, 4> waits{"send", "receive", "select", "sleep"};
-    if (holder == nullptr || !std::ranges::contains(waits, holder->detail)
-        || sendsOnApplyCh(stacks, *holder))
+    if (holder == nullptr || !std::ranges::contains(waits, holder->detail) || sendsOnApplyCh(stacks, *holder))
         return std::nullopt;
     Detection detection =
         stacks.detection({says::holdsAndWaits({holder->at.n}, stacks.node, holder->text)}, holder);
@@ -228,11 +228,9 @@ Detected detectSilentTester(const Inquiry& inquiry)
         if (const Sighting* seen = inquiry.latest(what))
             last = std::max(last, seen->at);
     }
-    Nodes down;
-    for (const raft::trace::NodeState& node : inquiry.evidence.state.nodes) {
-        if (!isRunning(&node))
-            down.push_back(node.id);
-    }
+    const auto down = inquiry.evidence.state.nodes
+        | std::views::filter([&](const raft::trace::NodeState& node) { return !isRunning(&node); })
+        | std::views::transform(&raft::trace::NodeState::id) | std::ranges::to<Nodes>();
     if (down.empty() || inquiry.since(last) < 2 * threshold::longestWait
         || !inquiry.evidence.run.knows(raft::trace::Known::Applies) || !inquiry.all(witness::answer).empty()
         || !inquiry.all(witness::clerkReturn).empty())

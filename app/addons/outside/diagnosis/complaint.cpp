@@ -82,16 +82,15 @@ NodeId onlyNodeIn(const std::string& message, const std::vector<NodeId>& nodes)
     std::vector<NodeId> named = nodes;
     std::erase_if(named, [&words](const NodeId& node) {
         const std::string id = node.toString();
-        return !words.contains(' ' + id + ' ')
-            && !words.contains(" server " + id.substr(1) + ' ');
+        return !words.contains(' ' + id + ' ') && !words.contains(" server " + id.substr(1) + ' ');
     });
     return named.size() == 1 ? named.front() : NodeId();
 }
 
 Complaint parseComplaint(std::string message)
 {
-    const auto phrase = std::ranges::find_if(
-        testerPhrases, [&](const auto& each) { return message.contains(each.first); });
+    const auto phrase =
+        std::ranges::find_if(testerPhrases, [&](const auto& each) { return message.contains(each.first); });
     Complaint complaint{phrase == testerPhrases.end() ? Complaint::Unknown : phrase->second};
     // "one(104) failed to reach agreement". The shim may have cut off the end of a long command.
     if (constexpr std::string_view call = "one("; message.starts_with(call)) {

@@ -65,7 +65,7 @@ Mark Inquiry::beginOfLastDump(Mark failure) const
             || seen->what == witness::leaks || seen->what == witness::ran;
         const bool isSameDump = !dumped.empty() && seen->node == dumped.back();
         if (!isStack || seen->at.n + 1 != begin.n || begin.t - seen->at.t > threshold::electionRound
-            || (!isSameDump && isAmong(dumped, seen->node)))
+            || (!isSameDump && std::ranges::contains(dumped, seen->node)))
             break;
         dumped.push_back(seen->node);
         begin = seen->at;

@@ -7,6 +7,8 @@
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/trace/observe/witness.h"
 
+#include <algorithm>
+
 namespace addon::diagnosis {
 
 namespace witness = raft::trace::witness;
@@ -33,8 +35,8 @@ public:
         return complaint.kind != Complaint::NoVerdict && complaint.kind != Complaint::Passed;
     }
     bool knowsLeaderCommit() const; // otherwise every request seems to have 0
-    bool isAwaited(const NodeId& node) const { return isAmong(awaited, node); }
-    bool isInGroup(const NodeId& node) const { return isAmong(group, node); }
+    bool isAwaited(const NodeId& node) const { return std::ranges::contains(awaited, node); }
+    bool isInGroup(const NodeId& node) const { return std::ranges::contains(group, node); }
     Duration since(Mark mark) const { return end.t - mark.t; }
     // Whether something that was last seen at this event still went on at the failure.
     bool lasts(Mark mark) const { return since(mark) < threshold::slowestRound; }

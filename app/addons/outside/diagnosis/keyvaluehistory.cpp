@@ -28,8 +28,7 @@ bool hasLeaf(std::string_view text, std::string_view value)
 // The course's replies have a field Err, as in {Err:"ErrOutOfDate"}. Two of its values stand for a result.
 bool namesError(std::string_view reply)
 {
-    const bool hasError =
-        reply.contains("Err:\"") || reply.contains("\"Err");
+    const bool hasError = reply.contains("Err:\"") || reply.contains("\"Err");
     return hasError && !hasLeaf(reply, "OK") && !hasLeaf(reply, "ErrNoKey");
 }
 
@@ -287,8 +286,7 @@ bool ClerkHistory::wasAnsweredWith(const ClerkCall& read, const ClerkCall& write
     return !end.empty() && std::ranges::any_of(replies, [&](const Sighting* reply) {
         const std::string_view text = replyOf(*reply);
         return requestOf(*reply) == requestOf(*replies.front())
-            && (write.kind == ClerkCall::Kind::Append ? text.contains(end)
-                                                      : hasLeaf(text, write.value));
+            && (write.kind == ClerkCall::Kind::Append ? text.contains(end) : hasLeaf(text, write.value));
     });
 }
 

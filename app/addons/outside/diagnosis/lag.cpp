@@ -5,6 +5,7 @@
 #include "app/addons/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace addon::diagnosis {
@@ -41,18 +42,14 @@ Repair repairOf(const Inquiry& inquiry, const NodeId& follower, LogPosition awai
 
 Events sendsOf(const Rpcs& rpcs)
 {
-    Events events;
-    for (const Rpc* rpc : rpcs)
-        events.push_back(rpc->sent.n);
-    return events;
+    return rpcs | std::views::transform([](const Rpc* rpc) { return rpc->sent.n; })
+        | std::ranges::to<Events>();
 }
 
 Events repliesOf(const Rpcs& rpcs)
 {
-    Events events;
-    for (const Rpc* rpc : rpcs)
-        events.push_back(rpc->answered.n);
-    return events;
+    return rpcs | std::views::transform([](const Rpc* rpc) { return rpc->answered.n; })
+        | std::ranges::to<Events>();
 }
 
 Claim toldRejection(const Rpc& rpc)

@@ -77,8 +77,7 @@ void Ledger::read(const raft::trace::Event& event)
         } else if (const auto answered = m_unanswered.extract(delivery)) {
             Rpc& rpc = *answered.mapped();
             rpc.answered = newest;
-            rpc.isAccepted = std::holds_alternative<raft::VoteAccepted>(packet->msg)
-                || std::holds_alternative<raft::EntriesAccepted>(packet->msg);
+            rpc.isAccepted = raft::holdsAny<raft::VoteAccepted, raft::EntriesAccepted>(packet->msg);
             rpc.replyTerm = termOf(packet->msg);
             m_flights[packet->id] = &rpc;
         } else {
@@ -104,9 +103,7 @@ void Ledger::read(const raft::trace::Event& event)
     } else if (std::holds_alternative<trace::Started>(event.body)) {
         starts[event.node].push_back(newest);
         changes.push_back(newest);
-    } else if (std::holds_alternative<trace::Stopped>(event.body)
-               || std::holds_alternative<trace::FaultBegan>(event.body)
-               || std::holds_alternative<trace::FaultHealed>(event.body)) {
+    } else if (raft::holdsAny<trace::Stopped, trace::FaultBegan, trace::FaultHealed>(event.body)) {
         changes.push_back(newest);
     }
 }

@@ -124,8 +124,9 @@ IdleMajority idleMajority(const Evidence& evidence, const Symptom& symptom)
         return {};
     const std::vector<NodeId> nodes = cluster::committingMajority(state, leader);
     const std::uint64_t since = committableSince(evidence, *leader, symptom.index);
-    return since != 0 && isAmong(nodes, symptom.node) ? IdleMajority{nodes, std::max(calm, since)}
-                                                      : IdleMajority();
+    return since != 0 && std::ranges::contains(nodes, symptom.node)
+        ? IdleMajority{nodes, std::max(calm, since)}
+        : IdleMajority();
 }
 
 // Raft tolerates the faults of a minority. An experiment may confirm one of them all the same, but to call it the cause

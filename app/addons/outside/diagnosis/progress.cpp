@@ -137,7 +137,7 @@ Replicas replicasOf(const Inquiry& inquiry, const Rpc& leadership, Index index, 
     std::ranges::sort(replies, {}, &Rpc::returned);
     Replicas replicas{{leadership.from}, {}};
     for (const Rpc* rpc : replies) {
-        if (isAmong(replicas.holders, rpc->to))
+        if (std::ranges::contains(replicas.holders, rpc->to))
             continue;
         replicas.holders.push_back(rpc->to);
         if (replicas.holders.size() == inquiry.majority)

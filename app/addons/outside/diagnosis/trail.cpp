@@ -116,8 +116,9 @@ bool Trail::passes(const WrongStep& step) const
 bool Trail::fits(const Link& link, const WrongStep& step) const
 {
     const Part part = step.code->part;
-    if (!std::ranges::contains(link.parts, part) || (!link.nodes.empty() && !isAmong(link.nodes, step.node))
-        || step.until < link.from || (link.to && step.at > link.to))
+    if (!std::ranges::contains(link.parts, part)
+        || (!link.nodes.empty() && !std::ranges::contains(link.nodes, step.node)) || step.until < link.from
+        || (link.to && step.at > link.to))
         return false;
     // A node whose term falls goes through the terms below it a second time.
     const bool isFall = step.where.variable == Variable::Term && step.handling == nullptr

@@ -22,8 +22,7 @@ Suspected examineUnreadable(const Inquiry& inquiry)
     const std::string entries = unreadable->message.substr(open, unreadable->message.find("}]") + 1 - open);
     Detection detection{unreadable->from,
                         {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
-    if (entries.contains(R"("Term":0})")
-        || entries.contains(R"("Term":0,)")) {
+    if (entries.contains(R"("Term":0})") || entries.contains(R"("Term":0,)")) {
         // No Start() has made the empty entry with which many labs begin their log.
         const bool isPlaceholder = entries.substr(0, entries.find('}')).contains(":null");
         return {{isPlaceholder ? Code("entries-do-not-fit") : Code("entry-without-term"), detection}};

@@ -186,8 +186,7 @@ Message decodeMessage(std::string_view bytes, const NodeId& sender)
         return result;
     }
     default:
-        return trace::unrecognizedMessage(
-            std::string("raftpb message of type ").append(std::to_string(type)));
+        return trace::unrecognizedMessage("raftpb message of type " + std::to_string(type));
     }
 }
 

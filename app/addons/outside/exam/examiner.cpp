@@ -150,8 +150,7 @@ void Examiner::note(const trace::Event& event)
         m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");
     } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
         m_lastElection = role->to == Role::Leader ? event.n : m_lastElection;
-    } else if (std::holds_alternative<trace::FaultBegan>(event.body)
-               || std::holds_alternative<trace::FaultHealed>(event.body)) {
+    } else if (holdsAny<trace::FaultBegan, trace::FaultHealed>(event.body)) {
         m_lastFault = event.n;
     } else if (const auto* request = std::get_if<trace::Requested>(&event.body)) {
         m_lastWrite = request->entries.empty() ? m_lastWrite : event.n;

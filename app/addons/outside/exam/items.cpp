@@ -117,8 +117,7 @@ Part partOf(const scenario::Scenario& item)
             const std::optional<trace::Fault> fault = cluster::faultBegunBy(command);
             if (fault && std::holds_alternative<trace::fault::Down>(*fault))
                 part = std::max(part, Part::C);
-            else if (std::holds_alternative<cluster::command::AppendCommand>(command)
-                     || std::holds_alternative<cluster::command::AppendStream>(command))
+            else if (holdsAny<cluster::command::AppendCommand, cluster::command::AppendStream>(command))
                 part = std::max(part, Part::B);
         }
     }
@@ -169,8 +168,7 @@ std::optional<AttemptReport> whyNotFor(const Item& item, const outside::Options&
         return part.commit || part.kind == scenario::Condition::Kind::Committed || part.event == "commit";
     };
     if (program.lexicon && program.lexicon->lacksCommit
-        && (asksAbout(scenario, needsCommit)
-            || toJson(scenario).contains("\"leader_commit\"")))
+        && (asksAbout(scenario, needsCommit) || toJson(scenario).contains("\"leader_commit\"")))
         return AttemptReport{Ending::Unreadable,
                              ExamText::tr("It needs leaderCommit, which Raftarium cannot find.")};
     outside::Options withDisks = program;

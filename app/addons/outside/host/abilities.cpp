@@ -7,12 +7,6 @@ namespace raft::outside {
 
 namespace {
 
-template <class... Kinds, class Variant>
-bool holdsAny(const Variant& variant)
-{
-    return (std::holds_alternative<Kinds>(variant) || ...);
-}
-
 QString whyNoRestart(const Options& options)
 {
     if (options.kind == Kind::Tap && !options.play)

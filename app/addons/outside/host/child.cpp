@@ -47,7 +47,7 @@ Result<QString> locateProgram(const QString& name, const QString& directory)
     const QFileInfo local(QDir(directory).absoluteFilePath(name));
     QString problem;
     if (!name.contains(u'/')) {
-        if (const QString path = QStandardPaths::findExecutable(name); !path.isEmpty())
+        if (QString path = QStandardPaths::findExecutable(name); !path.isEmpty())
             return path;
         problem = local.isFile()
             ? OutsideText::tr("“%1” is not on the PATH. To run the file in this directory, write ./%1")

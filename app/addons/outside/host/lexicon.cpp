@@ -2,6 +2,7 @@
 #include "app/addons/outside/host/lexicon.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace raft::outside {
@@ -53,9 +54,8 @@ std::optional<Lexicon::Number> learnNumber(const std::vector<Evidence>& evidence
 {
     // A request may be built a moment before it is sent, so a few may show an older state.
     constexpr qint64 minPercent = 90;
-    std::set<qint64> truths;
-    for (const Evidence& each : evidence)
-        truths.insert(each.truth);
+    const auto truths =
+        evidence | std::views::transform(&Evidence::truth) | std::ranges::to<std::set<qint64>>();
     if (truths.size() < 2) // Any constant would fit.
         return std::nullopt;
     BestFit<Lexicon::Number> best;

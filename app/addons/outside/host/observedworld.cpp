@@ -15,8 +15,7 @@ constexpr std::size_t maxRecent = 2'048;
 
 bool isRequest(const Message& message)
 {
-    return std::holds_alternative<RequestVote>(message) || std::holds_alternative<AppendEntries>(message)
-        || std::holds_alternative<InstallSnapshot>(message);
+    return holdsAny<RequestVote, AppendEntries, InstallSnapshot>(message);
 }
 
 } // namespace

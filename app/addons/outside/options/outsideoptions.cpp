@@ -148,8 +148,7 @@ void addOutsideUsage(Usage& window)
             (option.name == u"play" || option.name == u"until-failure" ? outside.common : outside.more)
                 .push_back(option);
     }
-    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}}))
-        outside.more.push_back(option);
+    outside.more.append_range(optionsOf({{}, {}, {}, {}, {examOptions()}}));
     window.groups.insert(window.groups.end() - 1, outside);
     window.arguments += QStringLiteral(" [-- PROGRAM...]");
     window.examples << QStringLiteral("raftarium --tap -- go test -run 3A");

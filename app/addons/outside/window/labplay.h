@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QObject>
 #include <QTimer>
 
 #include "app/addons/outside/host/options.h"

@@ -68,7 +68,7 @@ void judgeSides(const Moment& moment, Tally& tally)
 {
     const ClusterState state = stateOf(*moment.fork());
     for (const ui::Side& side : ui::sidesOf(state)) {
-        const ui::Standing standing = ui::standingOf(side, state);
+        const ui::SideStanding standing = ui::standingOf(side, state);
         bool commits = false;
         bool isOvertaken = false;
         for (const std::size_t i : side) {

@@ -7,6 +7,8 @@
 
 #include <QJsonDocument>
 
+#include <ranges>
+
 namespace raft::outside {
 
 namespace {
@@ -29,10 +31,9 @@ std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& 
         environment.insert(QStringLiteral("RAFTARIUM_REHEARSAL"), QStringLiteral("1"));
     if (purpose == PilotLink::Purpose::Rehearsal || options.isExam)
         environment.insert(QStringLiteral("RAFTARIUM_PROBES"), QStringLiteral("1"));
-    std::vector<std::string> variables;
-    for (const QString& variable : environment.toStringList())
-        variables.push_back(variable.toLocal8Bit().toStdString());
-    return variables;
+    return environment.toStringList()
+        | std::views::transform([](const QString& variable) { return variable.toLocal8Bit().toStdString(); })
+        | std::ranges::to<std::vector<std::string>>();
 }
 
 std::vector<std::string> pilotCommand(const TestProgram& program, PilotLink::Purpose purpose)

@@ -14,6 +14,8 @@
 #include <QJsonObject>
 #include <QStandardPaths>
 
+#include <ranges>
+
 namespace raft::outside {
 
 namespace {
@@ -223,11 +225,8 @@ private:
                 program.environment.insert(variable.section(u'=', 0, 0), variable.section(u'=', 1));
             found.try_emplace({program.directory, program.arguments}, program);
         }
-        std::vector<TestProgram> list;
-        list.reserve(found.size());
-        for (auto& [key, program] : found)
-            list.push_back(std::move(program));
-        return list;
+        return found | std::views::values | std::views::as_rvalue
+            | std::ranges::to<std::vector<TestProgram>>();
     }
 
     QDir m_folder;

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-namespace raft::trace {
+namespace raft {
 
 // Names of enumerators that count from 0 without gaps, so a name is a place in a table.
 template <std::size_t N, class Enum>
@@ -26,4 +26,4 @@ std::optional<Enum> valueOf(const std::array<std::string_view, N>& names, std::s
     return std::nullopt;
 }
 
-} // namespace raft::trace
+} // namespace raft
