@@ -11,6 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import condaforge
 import units
 
 CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
@@ -20,7 +21,6 @@ QUICK_STATES, DEEP_STATES = 10_000, 75_000
 CLANG_FORMAT = "clang-format-22"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell", ".bash": "shell", ".js": "js", ".go": "go"}
-FOR_WINDOWS = ["--target=x86_64-w64-mingw32", "-DEDQUOT=1295"]  # as in resources/cmake/windows.cmake
 
 
 def language_of(file: Path) -> str | None:
@@ -68,7 +68,7 @@ def tidy_passes(files: list[Path], build: Path, states: int) -> bool:
         file = units.joined(sources, build / "lint")
         read = sorted({each for source in sources for each in includes[source]}.intersection(files))
         flags = ["-xc++", "-w", "-Wno-everything", *units.flags_of(sources, compiled),
-                 *(FOR_WINDOWS if "windows" in sources[0].parts else [])]
+                 *(units.for_windows(build) if "windows" in sources[0].parts else units.for_this_system())]
         command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", "--config-file=.clang-tidy", "--header-filter=.*",
                    f"--line-filter={json.dumps([{'name': f'/{each}'} for each in read])}", str(file),
                    "--", "-Xclang", "-analyzer-config", "-Xclang", f"mode=shallow,max-nodes={states}", *flags]
@@ -99,15 +99,17 @@ def main(build: Path, named: list[str], is_deep: bool) -> int:
         sys.exit("Lint: there is no file to check")
     cpp, python, shell, scripts, go = ([file for file in files if language_of(file) == each]
                                        for each in ("c++", "python", "shell", "js", "go"))
-    os.environ["NODE_PATH"] = "/usr/share/nodejs"  # Debian's modules, which a Node.js from elsewhere does not search
+    linters = condaforge.javascript_linters(build) if scripts else Path()
+    os.environ["CONDA_PREFIX"] = str(linters)  # Their launchers need it.
+    os.environ["NODE_PATH"] = str(linters / "lib/node_modules")  # for the configuration, which imports ESLint
     checks = [
         ([CLANG_FORMAT, "--dry-run", "--Werror"], cpp),
         (["flake8", "--max-line-length=120"], python),
         (["mypy", "--strict", "--follow-imports=silent", f"--cache-dir={build}/mypy"],
          [file for file in python if file.parts[0] != "tests"]),
         (["shellcheck", "--external-sources"], shell),
-        (["eslint", "--format=unix", "--max-warnings=0"], scripts),
-        *((["tsc", "--project"], [folder]) for folder in {file.parent for file in scripts if file.parts[0] != "tests"}),
+        ([f"{linters}/bin/eslint", "--config=.ci/eslint.config.js", "--max-warnings=0"], scripts),
+        ([f"{linters}/bin/tsc", "--project"], list({file.parent for file in scripts if file.parts[0] == "resources"})),
         (["gofmt", "-d"], go),  # the tap's test runs go vet, because the shim compiles only inside a lab
     ]
     results = [passes([*command, *map(str, inputs)]) for command, inputs in checks if inputs]

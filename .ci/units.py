@@ -18,14 +18,10 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
+import condaforge
+
 CLANG = "clang++-22"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
-# Most of Clang's time goes into headers and templates that all sources share. So the libraries of each of these
-# folders are one unit, in which names must be unique. The longest folder that fits a file decides, so a library whose
-# names clash with those of its neighbors can be listed by itself.
-FOLDERS = ("app", "app/addons", "app/addons/outside", "app/window", "raftcore", "raftcore/analysis",
-           "raftcore/platform/windows", "raftcore/teaching", "ui", "ui/alight", "ui/charts", "ui/cluster",
-           "ui/spacetime", "ui/theme", "ui/timeline")
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "raftarium", "checks")
 CACHE_SECONDS = 30 * 24 * 3600  # A clean result that has not been used for so long is deleted.
 # Like GCC in common.sh, Clang saves almost a tenth of its time with these settings of glibc's malloc.
@@ -42,6 +38,24 @@ class Check(NamedTuple):
     file: Path  # the source that the command parses
     flags: list[str]  # those with which it parses that source
     settings: tuple[Path, ...] = ()  # other files that decide the result
+
+
+@functools.cache
+def for_this_system() -> list[str]:
+    """Clang's flags for the C++ library of the GCC in the PATH. By itself, it would take the system's."""
+    file = subprocess.check_output(["g++", "-print-file-name=crtbegin.o"], text=True).strip()
+    return [f"--gcc-install-dir={Path(file).parent}"]
+
+
+@functools.cache
+def for_windows(build: Path) -> list[str]:
+    """Clang's flags for MinGW's headers, but not for those that belong to the compiler itself."""
+    report = subprocess.run([condaforge.mingw(build), "-xc++", "-E", "-v", os.devnull], capture_output=True, text=True,
+                            check=True).stderr
+    folders = re.findall(r"^ (/\S*(?:/c\+\+\S*|/usr/include))$", report, re.MULTILINE)
+    macros = re.findall(r"add_compile_definitions\((.*)\)", Path("resources/cmake/windows.cmake").read_text("utf-8"))
+    return ["--target=x86_64-w64-mingw32", "-nostdlibinc", *(f"-D{each}" for each in macros[0].split()),
+            *(f"-idirafter{each}" if "/usr/" in each else f"-isystem{each}" for each in folders)]
 
 
 def link_library_headers(folder: Path) -> None:
@@ -65,13 +79,17 @@ def compilations(build: Path) -> dict[Path, Compilation]:
     return found
 
 
+def nearest(file: Path, compiled: dict[Path, Compilation]) -> Compilation:
+    """A file that this build does not compile takes after its nearest neighbor."""
+    return compiled.get(file) or compiled[max(compiled, key=lambda other: len(os.path.commonpath([file, other])))]
+
+
 def unit_of(file: Path, compiled: dict[Path, Compilation]) -> Path:
-    """Programs and tests keep the units of the build. A source that replaces another one stays alone."""
-    folders = [Path(folder) for folder in FOLDERS if file.is_relative_to(folder)]
-    is_in_library = file in compiled and compiled[file].unit.parent.name == "Unity"
-    if folders and (is_in_library or file.suffix == ".h" or "windows" in file.parts):
-        return max(folders)
-    return compiled[file].unit if file in compiled else file
+    """The units are those of the build. A header joins its neighbors, and an uncompiled source stays alone."""
+    if file.is_relative_to("raftcore/platform/windows"):
+        return file.parent
+    is_product_header = file.suffix == ".h" and file.parts[0] != "tests"
+    return nearest(file, compiled).unit if file in compiled or is_product_header else file
 
 
 def grouped(files: Iterable[Path], compiled: dict[Path, Compilation]) -> list[list[Path]]:
@@ -94,13 +112,10 @@ def joined(sources: list[Path], folder: Path) -> Path:
 
 
 def flags_of(sources: list[Path], compiled: dict[Path, Compilation]) -> list[str]:
-    """The flags of all these sources. A file that this build does not compile takes those of its nearest neighbor."""
     flags: list[str] = []
     for file in sources:
-        nearest = file if file in compiled else max(compiled, key=lambda other: len(os.path.commonpath([file, other])))
-        if file == Path("tests/windows/live_test.cpp"):  # It needs Qt's headers.
-            nearest = Path("raftcore/network/udpport.cpp")
-        flags += compiled[nearest].flags
+        needs_qt = file == Path("tests/windows/live_test.cpp")
+        flags += nearest(Path("raftcore/network/udpport.cpp") if needs_qt else file, compiled).flags
     return list(dict.fromkeys(flags))
 
 

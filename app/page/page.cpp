@@ -13,6 +13,8 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <ranges>
+
 // The resources of a static library must be pulled in, from outside any namespace.
 static void initializePlayer()
 {
@@ -76,7 +78,7 @@ std::string document(const std::string& title, Value::Members data, const Option
     const auto text = [](const char* name) { return QString::fromUtf8(playerFile(name)); };
     const QString style = text("page.css");
     const QString firstScript = text("start.js");
-    QString script;
+    QString script = u"\"use strict\";\n"_s;
     for (const char* name :
          {"film.js",      "scene.js",    "engine.js",   "placing.js",   "nodewords.js", "centers.js",
           "cards.js",     "picture.js",  "messages.js", "panels.js",    "answers.js",   "logs.js",
@@ -161,8 +163,7 @@ public:
         if (!opening)
             return opening.error();
         Values path;
-        for (const auto& [number, stop] : stops)
-            path.push_back(stop);
+        path.append_range(stops | std::views::values);
         Value::Members headings;
         Value::Members catalogs;
         for (const auto& [code, languages] : m_languages) {

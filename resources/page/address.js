@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The address holds the run and the playhead, so Reload, Back and a change of language all return to them in one way.
 // Answers and attempts are in the storage instead (progress.js, storage.js).
-/* global addressOf, asksMe, opening, player, visit */
-/* exported go, keepPlace, linkForOthers, ownAddress, readAddress, remember */
-"use strict";
 
 let shownAddress = location.href; // It differs from the browser's from Back until the page has followed.
 /** @type {URLSearchParams | undefined} */
@@ -52,9 +49,9 @@ function ownAddress(shown) {
     link.set("step", String(shown.leftAt + 1));
     link.set("own", String(shown.ownFrom));
   }
-  if (exercise && exercise.isLaterAttempt) link.set("later", "1");
+  if (exercise?.isLaterAttempt) link.set("later", "1");
   const challenge = shown.challenge();
-  if (challenge && challenge.isAsking) link.set("predict", "1");
+  if (challenge?.isAsking) link.set("predict", "1");
   if (asksMe) link.set("ask", "1");
   return withPlayhead(shown, link);
 }
@@ -80,7 +77,7 @@ function remember(link, isNewPage) {
   try {
     history[isNewPage ? "pushState" : "replaceState"](opening && !isNewPage ? {scrollY} : null, "", addressOf(link));
     shownAddress = location.href;
-  } catch (error) {
+  } catch {
     // A sandboxed frame may not change its address. The page works without it.
   }
   refusedLink = location.href === addressOf(link) ? undefined : link;
@@ -89,7 +86,7 @@ function remember(link, isNewPage) {
 /** Nothing tells a page in time that Back or Reload is coming, so this is also called while a run plays. */
 function keepPlace() {
   if (document.body.hasAttribute("aria-busy")) return;
-  if (player && player.animation && !player.isTurning) player.keepPlace();
+  if (player?.animation && !player.isTurning) player.keepPlace();
   else if (refusedLink) remember(refusedLink, false);
   else if (opening && scrollY !== (history.state ? history.state.scrollY : 0))
     remember(new URLSearchParams(location.hash.slice(1)), false);

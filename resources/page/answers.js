@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // How a question is answered, in a lesson and in an exercise alike. It follows ui/scenarios/answering.
-/* global button, html, labels */
-/* exported Reply, choiceFor, questionParts */
-"use strict";
 
 /**
  * The node or entry that an answer stands for, and its mark: "offered", "picked", "right", "wrong" or none.

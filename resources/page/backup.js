@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Saves the progress in this course as a file, and adds such a file to what the browser keeps.
-/* global Engine, Notebook, askFor, course, drawContents, engine, html, isRecord, kept, labels, notify, progress,
-   remember, saveFile, visit */
-/* exported isProgressFile, openProgress, saveProgress */
-"use strict";
 
 const PROGRESS_FORMAT = 1;
 
@@ -62,7 +58,7 @@ function readProgress(text) {
   let saved;
   try {
     saved = JSON.parse(text);
-  } catch (error) {
+  } catch {
     return labels.damagedProgress;
   }
   if (saved.progress > PROGRESS_FORMAT) return labels.newerProgress;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Everything that stands between the nodes: notices, the labels of sides and the clients' card. They are placed in one
 // pass, the most important first. A card that finds no room moves to a band at the top, which the nodes leave free.
-/* global arrange, arrangeInBoxes, byId, freeRoom, html, overlaps, roomOfDisc, roomsOfCenters, svg */
-/* exported drawArrows, placeCards, placeNotes */
-"use strict";
 
 /**
  * @typedef {Pick<Scene, "notices" | "partition" | "centers" | "requests"> &
@@ -31,7 +28,7 @@ function makeCards({notices, partition, requests, isByHand}) {
     element: html("p", `standing ${side.look}`, side.label), hasTriedBand: true,
     forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
   byId("standings").replaceChildren(...standings.map(card => card.element));
-  byId("client").replaceChildren(...requests.slice().sort((a, b) => a.askedAt - b.askedAt).map(request => {
+  byId("client").replaceChildren(...requests.toSorted((a, b) => a.askedAt - b.askedAt).map(request => {
     const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));
     row.dataset.request = String(requests.indexOf(request));
     return row;
@@ -174,7 +171,7 @@ function placeCards(contents, order, stage) {
   }
   for (const {element, room} of cards) putInto(room, element);
   return {ring, rooms: cards.flatMap(card => card.room ? [card.room] : []),
-    client: (cards.find(card => card.element.id === "client") || {}).room};
+    client: cards.find(card => card.element.id === "client")?.room};
 }
 
 /**

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A data center is a box with its nodes inside, by the rules of ui/cluster/boxes.cpp. The boxes are equal and stand
 // around the middle of the picture. They are as small as their nodes allow, which leaves the lines their length.
-/* global fittedText, overlaps, svg, widthOfText */
-/* exported arrangeInBoxes, drawCenters, roomsOfCenters */
-"use strict";
 
 const MAX_BOXES_WITH_CLEAR_LINES = 5;
 const WIDTH_OF_WHOLE_TITLE = 150; // A narrower box has its state below its name.

@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: MIT
 // A challenge of Break it: first the prediction, then the learner makes the moves, and then the rule is turned on.
-/* global COMMANDS, ExercisePanel, button, byId, engine, extend, go, html, labels, language, linesPart, player,
-   progress, searched, speedBox, stageLesson */
-/* exported ChallengePanel, stageTrueRule */
-"use strict";
 
 /**
  * @typedef {{do: string, what: string, node: string, reaches?: string[], packet?: number}} Move
@@ -27,7 +23,7 @@ async function stageTrueRule(lesson, piece, link) {
   const {mark} = engine.call("challenge", {event: Number.MAX_SAFE_INTEGER});
   const {file} = engine.call("trueRule");
   const reply = await stageLesson({...lesson, file, words: {[language]: {title, about: "", texts: ""}}}, link);
-  const story = reply.piece && reply.piece.story;
+  const story = reply.piece?.story;
   if (!story) return reply;
   Object.assign(story, {title, moral, mark, isTrueRule: true});
   for (const caption of story.captions) caption.why = exercise.lines.map(line => line.original).join("\n");
@@ -91,7 +87,7 @@ class ChallengePanel extends ExercisePanel {
     if (this.bar().waits) return;
     if (this.isAsking) return this.ask(false);
     await go(new URLSearchParams([...this.player.place(), ["rule", "on"], ["step", "1"]]));
-    if (player && player.story.isTrueRule) player.turn();
+    if (player?.story.isTrueRule) player.turn();
   }
 
   goBack() {

@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
-/* global FIRST_LOGS, askWhetherHarm, button, byId, go, html, labels, lineChoosers, notify, saveFile */
-/* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps,
-   askForCommand, exerciseButtons */
-"use strict";
 
 /**
  * @typedef {{label: string, type: string, unit: string, factor: number, value: string | number, least: number,
@@ -228,8 +224,8 @@ function askForCluster(ruleSets) {
 function append(player, subject) {
   const input = /** @type {HTMLInputElement} */ (byId("command"));
   const {exercise} = player.story;
-  const node = subject && subject.node || player.viewpoint.chosen || undefined;
-  if (player.give({node, do: "append", entries: [input.value]}) && !(exercise && exercise.keepsEntry))
+  const node = subject?.node || player.viewpoint.chosen || undefined;
+  if (player.give({node, do: "append", entries: [input.value]}) && !exercise?.keepsEntry)
     input.value = input.value.replace(/^(set \S+ )(\d{1,9})$/, (_, start, value) => start + (Number(value) + 1));
 }
 

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The first screen: what Raft is, the entrance to the course, two ways to play, and a running cluster.
 // The table of contents follows.
-/* global FIRST_LOGS, Player, askForCluster, button, byId, countWhile, course, engine, filled, go, html, labels,
-   language, player, progress, saveProgress, setLabel, speedBox, termClass, update */
-/* exported Opening, drawContents, playFreely */
-"use strict";
 
 const FREE_PLAY = {nodes: "5", rules: "basic", seed: "1"};
 const OPENING_FRAME = 30; // ms. It may run for long beside what is being read, so it draws every other frame.

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Talks to Raftarium's engine, which is the C++ of the desktop program as WebAssembly
 // (raftcore/teaching/page/player.h).
-/* global unpack */
-/* exported Engine */
-"use strict";
 
 /**
  * A request names its question in `ask`. `event` and `time` are the playhead, and a subject is spread into it.

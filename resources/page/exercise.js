@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, Notebook, Reply, askFor, button, byId, courseVersionOf, engine, filled, go, haveSameMoves, html, kept,
-   labels, movesOf, notify, player, saveFile, sequelOf, stageLesson, visit */
-/* exported ExercisePanel, askForStudent */
-"use strict";
 
 /**
  * @param {string} title
@@ -322,7 +318,7 @@ class ExercisePanel {
     this.player.pause();
     if (this.submission().isSolved || !this.notebook.read().solved) return this.askToHandIn("");
     await visit(this.player.place());
-    if (player && player.exercise) player.exercise.askToHandIn(labels.handsInSolution);
+    if (player?.exercise) player.exercise.askToHandIn(labels.handsInSolution);
   }
 
   /** @param {string} remark */

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, termClass, seconds, filled */
-"use strict";
 
 /**
  * Times are in microseconds. In a row of numbers, a text is a position in `texts`, a node is a position in `nodes`,
@@ -125,8 +123,7 @@ function unpack(base64) {
   const letters = atob(base64);
   const bytes = new Uint8Array(letters.length);
   for (let i = 0; i < letters.length; ++i) bytes[i] = letters.charCodeAt(i);
-  const Inflater = Reflect.get(window, "DecompressionStream"); // TypeScript 4.8 does not declare it
-  return new Response(new Blob([bytes]).stream().pipeThrough(new Inflater("deflate")));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")));
 }
 
 /**
@@ -142,14 +139,14 @@ function extend(before, piece) {
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
-    film.times.push((film.times[film.times.length - 1] || 0) + time);
-    film.events.push((film.events[film.events.length - 1] || 0) + piece.events[i]);
+    film.times.push((film.times.at(-1) ?? 0) + time);
+    film.events.push((film.events.at(-1) ?? 0) + piece.events[i]);
   });
   for (const text of piece.texts) film.texts.push(text);
   /** @type {(track: Track, rows: Track) => Track} */
   const append = (track, rows) => {
     for (const row of rows) {
-      row[0] += track.length > 0 ? track[track.length - 1][0] : 0;
+      row[0] += track.at(-1)?.[0] ?? 0;
       track.push(row);
     }
     return track;
@@ -157,14 +154,13 @@ function extend(before, piece) {
   for (const name of /** @type {const} */ (["packets", "summary", "cuts", "violated", "cards", "usual", "captions",
     "sentences", "steps", "voteTable", "voteColumns", "race", "nextTimeouts", "electionFocus"]))
     append(film[name], piece[name]);
-  for (const row of piece.voteColumns) (film.columns[row[1]] || (film.columns[row[1]] = [])).push(row);
+  for (const row of piece.voteColumns) (film.columns[row[1]] ??= []).push(row);
   for (const row of piece.requests) film.requests.push(row);
   film.open = append([], piece.open);
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];
   piece.nodes.forEach((news, i) => {
-    const node = film.nodes[i] ||
-      (film.nodes[i] = {name: news.name, label: news.label, state: [], facts: [], timer: [], log: [], entries: [],
-        overwrites: [], commits: [], cells: new Map()});
+    const node = film.nodes[i] ??= {name: news.name, label: news.label, state: [], facts: [], timer: [], log: [],
+      entries: [], overwrites: [], commits: [], cells: new Map()};
     for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits"]))
       append(node[name], news[name]);
     for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Changed lines, and "Can this go wrong?". The engine searches and writes all answers.
-/* global askFor, button, course, engine, go, html, labels, language */
-/* exported askWhetherHarm, lineChoosers, linesPart, lessonOfHarm, searched */
-"use strict";
 
 /**
  * @typedef {{original: string, instead: string}} Deviation
@@ -73,7 +70,7 @@ function linkToLessonAbout({rule, lesson}) {
     /** @type {{lesson?: number, variants?: {name: string, cluster?: {off?: string[]}}[]}} */
     const read = JSON.parse(file || "{}");
     return (read.lesson === lesson && read.variants || []).map(({name, cluster}) =>
-      ({off: cluster && cluster.off || [], link: new URLSearchParams({lesson: id, variant: name})}));
+      ({off: cluster?.off || [], link: new URLSearchParams({lesson: id, variant: name})}));
   }).filter(({off}) => off.includes(rule)).sort((one, other) => one.off.length - other.off.length);
   return links.length > 0 ? links[0].link : undefined;
 }

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The facts of what is selected, and Why.
-/* global button, byId, html, labels, packetsAt, rowAt, seconds, showMe */
-/* exported decisionParts, drawInspector, drawAnswer */
-"use strict";
 
 /** @param {[string, string | number][]} facts */
 function factList(facts) {

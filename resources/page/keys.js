@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // What the buttons and the keys do.
-/* global COMMANDS, STAGE_KEYS, byId, copyLink, engine, go, hideMenu, player */
-/* exported ACTIONS, connectKeys */
-"use strict";
 
 /** @type {Record<string, (shown: Player) => unknown>} */
 const ACTIONS = {
@@ -85,5 +82,5 @@ function connectKeys() {
   addEventListener("keydown", pressKeyAfterClick, true);
   addEventListener("keydown", pressKeyUnlessNeeded);
   addEventListener("keyup", ({key}) => player && key.toLowerCase() === "t" && player.viewpoint.peek(false));
-  addEventListener("blur", () => player && player.viewpoint.peek(false));
+  addEventListener("blur", () => player?.viewpoint.peek(false));
 }

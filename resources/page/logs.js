@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The grid of all logs, and below it what the scene says about the focus. It follows ui/logs.
-/* global byId, choiceFor, countWhile, html, labels, newsAt, rowAt, termClass */
-/* exported drawLogs */
-"use strict";
 
 const COLUMN_COUNTS = [4, 6, 9, 13, 18, 24]; // The cells change their width only at these lengths.
 /** @type {Record<string, string>} */
@@ -102,7 +99,7 @@ function footerRows(view, columns) {
   const sender = film.nodes.find(node => node.name === from);
   const cells = columns.map(index => {
     const term = terms[index - previous];
-    const [, own, , words] = rowAt(sender && sender.cells.get(index) || [], frame);
+    const [, own, , words] = rowAt(sender?.cells.get(index) || [], frame);
     // The first is hollow, because the message names this entry and does not carry it.
     return html("td", index === previous ? `framed ${verdict}` : "", term === undefined ? ""
       : entryBox(view, index === previous ? "named" : "carried", term, index > previous && own === term ? words : 0));
@@ -119,7 +116,7 @@ function drawLogs(view) {
   const panel = byId("logs");
   if (!film.hasLogs) return panel.replaceChildren(html("p", "why", labels.noLogs));
   const nodes = film.nodes.filter(({log}) => log[0][0] <= frame);
-  const indexes = new Set([strip && strip.previous || 1]);
+  const indexes = new Set([strip?.previous || 1]);
   const tail = Math.max(8, Math.floor(500 / nodes.length)); // long logs show only their ends
   for (const node of nodes) {
     const [first, last] = rowAt(node.log, frame);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Draws the messages of the picture. In slow motion they are large and show what they carry; otherwise they are dots.
 // Only those that the scene names have words.
-/* global CELL, HEAD, RADIUS, along, drawCell, overlaps, packetsAt, roomOfDisc, svg, termClass, widthOfText */
-/* exported drawMessages */
-"use strict";
 
 const DISC = "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0";
 const ARROW = "M-7-8L10 0L-7 8z";

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Draws what stands beside a node: its name and role, its log, its seats, its values, and in a challenge its vote.
-/* global CELL, HEAD, NOTE, PITCH, drawSeatsInLabel, newsAt, rowAt, svg, termClass, widthOfSeats */
-/* exported drawCell, drawEye, drawLabel, drawNews, filledBy, fittedText, labelOf, leftIn, widthOfText */
-"use strict";
 
 /**
  * @typedef {{index: number, term: number, isCommitted: boolean, title?: string, isViolated?: boolean,

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Chooses the sentence while a run plays, and how long it stays. It follows ui/events/headline.cpp.
-/* global countWhile, filled, labels */
-/* exported Narration */
-"use strict";
 
 class Narration {
   /**

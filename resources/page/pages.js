@@ -1,13 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
-/* global ACTIONS, ChallengePanel, Engine, ExercisePanel, Notebook, Opening, Player, STAGE_KEYS, askAboutLogs,
-   askForStudent, byId, closeDialog, connectDiagram, connectKeys, connectTabs, connectVotes, drawContents, drawLegend,
-   dropClicksOfTaps, engine:writable, exerciseButtons, fileOfLink, followPointer, go, hideMenu, isProgressFile,
-   keepPlace, kept, labels, legendOfRoles, legendOfVotes, lessonOfHarm, lessonOfLogs, notify, openProgress, ownAddress,
-   page, picture, playFreely, progress, readAddress, remember, scrubber, setLabel, speedBox, stageTrueRule, switchTheme,
-   unpack */
-/* exported courseVersionOf, linkToVariant, sequelOf */
-"use strict";
 
 const SPEEDS = [0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 10];
 const variantBox = /** @type {HTMLSelectElement} */ (byId("variant"));
@@ -42,7 +34,7 @@ function linkToVariant(lesson, {seed}, members) {
  * @param {Story} story
  */
 function sequelOf(lesson, story) {
-  if (lesson.link && lesson.link.has("logs"))
+  if (lesson.link?.has("logs"))
     return {label: labels.editLogs, link: new URLSearchParams({logs: lesson.link.get("logs") || ""})};
   if (story.returnsTo)
     return {label: labels.toQuestion, link: linkToVariant(lesson, story, {step: String(story.returnsTo)})};
@@ -90,7 +82,7 @@ function present(shown) {
     measureStage();
     const path = document.querySelector("nav .path");
     if (path && !history.state && latestLink.get("contents") === "path") path.scrollIntoView();
-    else scrollTo(0, history.state && history.state.scrollY || 0);
+    else scrollTo(0, history.state?.scrollY || 0);
     return opening.begin();
   }
   const {story, film, lesson, exercise} = shown;
@@ -188,7 +180,7 @@ async function openLesson(lesson, link, attempt) {
   progress.enter(lesson, link, /** @type {Story} */ (reply.piece.story));
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
-  if (exercise && exercise.lines && engine)
+  if (exercise?.lines && engine)
     shown.exercise = new ChallengePanel(shown, lesson, exercise, notebook, link.has("predict"));
   else if (exercise) shown.exercise = new ExercisePanel(shown, lesson, exercise, notebook);
   else if (shown.isLive) shown.leaveLesson(Number(link.get("step")) - 1);
@@ -352,20 +344,20 @@ function connectControls() {
   for (const [id, action] of Object.entries(ACTIONS)) {
     byId(id).onclick = event => {
       event.preventDefault();
-      if (id === "next" && event.detail > 1 && player && player.hidesAnswer() && !player.isTurning) return;
+      if (id === "next" && event.detail > 1 && player?.hidesAnswer() && !player.isTurning) return;
       if (player) action(player); // A double click on Next skips the way, but never a question.
     };
   }
   byId("elections").onpointerdown = event => event.stopPropagation(); // It lies on the picture.
-  byId("by-hand").onchange = () => player && player.switchElections();
+  byId("by-hand").onchange = () => player?.switchElections();
   byId("summary").onclick = event => {
     if (!player || !(event.target instanceof HTMLButtonElement)) return;
     player.select({}, null);
     player.askWhy();
   };
   scrubber.oninput = () => player && player.follow(new URLSearchParams({t: String(Number(scrubber.value) / 1e6)}));
-  speedBox.onchange = () => player && player.draw(true);
-  variantBox.onchange = () => player && player.lesson &&
+  speedBox.onchange = () => player?.draw(true);
+  variantBox.onchange = () => player?.lesson &&
     go(new URLSearchParams({lesson: player.lesson.id, variant: variantBox.value}));
   languageBox.onchange = async () => {
     if (player) player.pause();
@@ -375,7 +367,7 @@ function connectControls() {
     visit(link);
   };
   byId("theme").onclick = switchTheme;
-  byId("opening-play").onclick = () => opening && opening.togglePlay();
+  byId("opening-play").onclick = () => opening?.togglePlay();
   byId("stage").onclick = () => opening && engine && playFreely();
   byId("stage").onpointerdown = event => player && player.stage.front === "cluster" && followPointer(player, event);
   byId("stage").oncontextmenu = event => event.preventDefault();
@@ -383,7 +375,7 @@ function connectControls() {
     (player.pickElement(target.closest("[data-node]")) || player.selectElement(target.closest(".entry")));
   connectVotes(() => player);
   connectDiagram(() => player);
-  connectTabs(Object.values(STAGE_KEYS), "-view", name => player && player.stage.choose(name));
+  connectTabs(Object.values(STAGE_KEYS), "-view", name => player?.stage.choose(name));
   const files = /** @type {HTMLInputElement} */ (byId("file"));
   files.onchange = () => {
     openFile(files.files ? files.files[0] : undefined);

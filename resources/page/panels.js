@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
-/* global SHAPES, badge, countWhile, drawLogs, rowAt, seconds, svg, termClass */
-/* exported drawPanels, drawSheet, drawMarks, drawLegend, button, notify, page, engine */
-"use strict";
 
 /** @param {string} id */
 function byId(id) {
@@ -17,7 +14,7 @@ function byId(id) {
 const page = JSON.parse(byId("data").textContent || "");
 const labels = page.labels;
 /** @type {Engine | undefined} */
-let engine; // eslint-disable-line prefer-const
+let engine; // eslint-disable-line no-unassigned-vars
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag

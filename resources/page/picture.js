@@ -1,10 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
-/* global RADIUS, byId, drawArrows, drawBallots, drawCenters, drawEye, drawLabel, drawMessages, drawNews,
-   drawSeatsNearby, filledBy, html, isPhone, labelOf, labels, placeCards, placeNotes, roomsOfCenters, rowAt, termClass,
-   widthOfText */
-/* exported Picture, legendOfRoles */
-"use strict";
 
 /**
  * @param {string} tag
@@ -41,7 +36,7 @@ function along(a, b, share, lane = 7) {
 function drawSides({partition: {places, sides}, centers}, points) {
   const isBoxed = centers.all.length > 0;
   return svg("g", {"stroke-width": (isBoxed ? 2.9 : 2.6) * points[0].radius}, ...sides.map(({look, nodes}) => {
-    const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
+    const corners = nodes.toSorted((a, b) => places[a] - places[b]).map(node => points[node]);
     return svg("path", {class: `side ${look}${isBoxed ? " boxed" : ""}`,
       d: `M${corners.map(({x, y}) => `${x} ${y}`).join(isBoxed ? "h0M" : "L")}h0Z`});
   }));
@@ -175,7 +170,7 @@ function drawNode({film, frame, highlight, selected, shows, isAsking, mark, choi
   if (isMarked || highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: isMarked ? "halo marked" : "halo", r: RADIUS + 9}));
   const choice = choices.find(each => each.node === node.name);
-  if (choice && choice.mark) group.append(svg("circle", {"data-choice": choice.mark, "r": RADIUS + 8}));
+  if (choice?.mark) group.append(svg("circle", {"data-choice": choice.mark, "r": RADIUS + 8}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
     svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
   if (hasRole) group.append(drawEmblem(classes));

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Shares out the room of the picture by the rules of ui/cluster/ring.cpp and cards.cpp. Lengths are in pixels.
-/* exported CELL, HEAD, NOTE, PITCH, RADIUS, arrange, freeRoom, overlaps, roomOfDisc */
-"use strict";
 
 /**
  * @typedef {{x: number, y: number}} Point

@@ -1,12 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Diagram, Narration, Picture, Quiz, Reply, Stage, Turns, Viewpoint, VotesPanel,
-   asksMe, button, byId, choiceFor, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels,
-   drawSheet, engine, extend, filled, go, hasScore, hideMenu, html, isPhone, labels, linkToVariant, notify,
-   openQuestionsParts, ownAddress, progress, questionParts, recordedScene, remember, rowAt, scoreSections, seconds,
-   sequelOf, showMenu, update, withoutAnswers */
-/* exported Player */
-"use strict";
 
 const scrubber = /** @type {HTMLInputElement} */ (byId("scrub"));
 const speedBox = /** @type {HTMLSelectElement} */ (byId("speed"));
@@ -32,7 +25,7 @@ class Player {
   constructor(piece, title, lesson) {
     this.lesson = lesson;
     const stop = lesson && progress.stop();
-    this.isSelfPaced = Boolean(stop && stop.isSelfPaced);
+    this.isSelfPaced = Boolean(stop?.isSelfPaced);
     /** @type {Story} */
     this.story = piece.story || {title, variants: [], captions: []};
     this.captions = this.story.captions; // none once the user has changed a lesson's run
@@ -81,7 +74,7 @@ class Player {
    */
   ask(request, details) {
     const playhead = {event: this.film.events[this.frame], time: Math.floor(this.time)};
-    return engine && engine.call(request, {...playhead, ...details});
+    return engine?.call(request, {...playhead, ...details});
   }
 
   isChangeable() {
@@ -216,7 +209,7 @@ class Player {
   /** @param {Element | null} element */
   selectElement(element) {
     const [node, to, index, packet] =
-      ["node", "to", "index", "packet"].map(name => element && element.getAttribute(`data-${name}`) || undefined);
+      ["node", "to", "index", "packet"].map(name => element?.getAttribute(`data-${name}`) || undefined);
     this.select({node, to, index: Number(index) || undefined, packet: Number(packet) || undefined}, element);
   }
 
@@ -378,7 +371,7 @@ class Player {
   openQuestions() {
     const first = progress.isOnPath ? 0 : (this.story.opensAt || 1) - 1;
     return this.replies.flatMap((reply, step) =>
-      reply && reply.isOpen() && !reply.firstTry && step >= first ? [step] : []);
+      reply?.isOpen() && !reply.firstTry && step >= first ? [step] : []);
   }
 
   isFinished() {
@@ -393,12 +386,12 @@ class Player {
   hidesAnswer() {
     const reply = this.reply();
     if (reply && this.told && this.frame > this.frameOf(this.captions[this.step].event)) return false; // It is past.
-    return Boolean(reply && reply.isOpen());
+    return Boolean(reply?.isOpen());
   }
 
   approachesQuestion() {
     const [caption, next] = [this.captions[this.step], this.captions[this.step + 1]];
-    return Boolean(next && next.question) &&
+    return Boolean(next?.question) &&
       (!caption || Boolean(caption.question) || this.frame > this.frameOf(caption.event));
   }
 
@@ -617,7 +610,7 @@ class Player {
     const parts = exercise ? exercise.parts : stepParts ? stepParts
       : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? "" : labels.freeHelp)]
         : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
-          html("p", "why", caption ? caption.why : variant && variant.about || "")];
+          html("p", "why", caption ? caption.why : variant?.about || "")];
     const reply = this.reply();
     if (reply && (!this.told || this.hidesAnswer()))
       parts.push(...questionParts(reply, answer => this.pick(answer), () => this.check()));
@@ -642,7 +635,7 @@ class Player {
     }
     if (step !== this.drawn.step) byId("story").scrollTop = 0;
     // A question has room for its feedback from the start, so that its answers stay where they are.
-    byId("story").className = exercise || (caption && caption.question) ? "tall"
+    byId("story").className = exercise || caption?.question ? "tall"
       : !lesson ? "short" : isOwn ? "narration" : "";
     byId("player").classList.toggle("told", Boolean(lesson) && !exercise && !isOwn);
     byId("player").classList.toggle("long", this.hasLongLogs);
@@ -715,7 +708,7 @@ class Player {
     if (this.quiz.followPlayhead()) drawn.step = -2;
     // On the way to a caption, the picture already has the parts that it will talk about.
     const ahead = this.exercise ? undefined : (!caption || time > caption.time) && captions[step + 1] || caption;
-    const show = ahead && ahead.show;
+    const show = ahead?.show;
     const seesOtherwise = this.viewpoint.follow(ahead);
     if (this.stage.follow(ahead)) isForced = true;
     const isCluster = this.stage.front === "cluster";
@@ -733,7 +726,7 @@ class Player {
       isSelfPaced: this.isSelfPaced && (!this.isLive || Boolean(this.challenge())),
       speed, isSlow: speed <= film.style.fastestSlowMotion && film.nodes.length <= film.style.maxNodesWithLargeMessages,
       isAsking: this.quiz.isOpen() || (!this.exercise && this.hidesAnswer()), choices: this.choices(),
-      hasOpenHomework: Boolean(this.exercise && this.exercise.withholdsAnswers()),
+      hasOpenHomework: Boolean(this.exercise?.withholdsAnswers()),
       shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.story.showsValues)};
     const isOpen = Boolean(moment.isAsking);
     moment.isAsking = isOpen || this.approachesQuestion();
@@ -742,7 +735,7 @@ class Player {
     this.quiz.focus(moment);
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || seesOtherwise || step !== drawn.step || frame !== drawn.frame || told !== drawn.told;
-    if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
+    if (hasChanged && this.exercise?.update() && this.animation) return this.pause();
     if (caption && this.isAtLastStep()) moment.mark = this.story.mark;
     if (hasChanged) this.viewpoint.takeStill(moment, ahead);
     if (!this.scene || (hasChanged && !this.viewpoint.still)) this.scene = this.sceneOf(moment);
@@ -771,7 +764,7 @@ class Player {
           this.checksOfMessage(isOpen));
       }
       byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
-      if (this.exercise && this.exercise.withholdsWhy())
+      if (this.exercise?.withholdsWhy())
         byId("answer").replaceChildren(html("p", "why", labels.whyIsOff));
       else if (isOpen)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));

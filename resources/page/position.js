@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The dialog in which the reader sets up a position. The engine reads it and writes all answers.
-/* global addressOf, askFor, button, byId, copyText, engine, filled, go, html, labels, language, remember, termClass */
-/* exported FIRST_LOGS, askAboutLogs, lessonOfLogs, showMe */
-"use strict";
 
 /**
  * @typedef {{log: number[] | null, isDown: boolean, term: number | null, vote: number | null, marked: number[],
@@ -46,7 +43,7 @@ function lessonOfLogs(link) {
  */
 function nextIndexesOf(rows) {
   const leader = rows.find(row => row.isLeader);
-  return leader && leader.log ? [0, ...leader.log].map((_, i) => i + 1) : [];
+  return leader?.log ? [0, ...leader.log].map((_, i) => i + 1) : [];
 }
 
 class PositionEditor {
@@ -91,7 +88,7 @@ class PositionEditor {
 
   read() {
     /** @type {Answers} */
-    const reply = engine && engine.call("position", {logs: this.field.value, fast: +this.backtracksFast});
+    const reply = engine?.call("position", {logs: this.field.value, fast: +this.backtracksFast});
     this.answers = reply.error ? undefined : reply;
     this.note.className = reply.error ? "wrong" : "why";
     this.note.textContent = reply.error || reply.notes.join(" ") || labels.logsHelp;

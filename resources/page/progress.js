@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Where the reader is in the course, and what is done or to be repeated. It follows app/window/scenarios/syllabus.cpp.
-/* global Notebook, course, filled, hasScore, kept, labels, language, notify */
-/* exported progress */
-"use strict";
 
 /** @typedef {{lesson: Lesson, number: string, chapter: number, stop?: Stop}} Item Only the path has stops. */
 
@@ -85,7 +82,7 @@ const progress = {
   /** The open lesson's stop, if it is played on the path. */
   stop() {
     const item = this.item();
-    return item && item.stop;
+    return item?.stop;
   },
 
   /**

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Ask me: the run stops before a step, and the reader decides for the node. The engine chooses and judges the steps.
-/* global Reply, button, byId, engine, html, labels, notify, questionParts */
-/* exported Quiz, asksMe, isPhone */
-"use strict";
 
 /**
  * @typedef {Question & {event: number, node: string, sender: string, packet: number, situation: string, facts: string,
@@ -62,7 +59,7 @@ class Quiz {
     const {player} = this, {events, times} = player.film;
     if (!asksMe || !player.isChangeable() || frame <= player.frame) return false;
     const caption = player.captions[player.step], now = events[player.frame];
-    const hasLessonAsked = caption && caption.question && caption.event === now; // about the next step
+    const hasLessonAsked = caption?.question && caption.event === now; // about the next step
     const question = player.ask("question", {event: hasLessonAsked ? now + 1 : now, until: events[frame]});
     if (!question) return false;
     player.seekFrame(player.frameOf(question.event) - 1);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Which labels the picture and the logs have. scene::sceneOf() decides that: the engine asks it for the playhead, and
 // the film of a page without an engine has its answers for the usual focus, each step and each caption.
-/* global countWhile, filled, labels, packetsAt, rowAt */
-/* exported recordedScene, withoutAnswers */
-"use strict";
 
 /**
  * A node is a position in the film's nodes.

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The end of a lesson: the questions that are still open, and the score of a test by topic.
-/* global askFor, button, course, filled, go, html, labels, language, progress */
-/* exported hasScore, openQuestionsParts, scoreSections */
-"use strict";
 
 /** @param {Story} story */
 function hasScore({captions}) {
-  return captions.some(({question}) => question && question.review);
+  return captions.some(({question}) => question?.review);
 }
 
 /** @param {Player} shown */

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The view Messages. The engine lays it out (raftcore/analysis/sequence/sheet.h), and this draws the figures.
-/* global asksMe, button, byId, countWhile, engine, filled, html, isPhone, labels, seconds, showMenu, svg, termClass */
-/* exported Diagram, connectDiagram */
-"use strict";
 
 /**
  * @typedef {[string, string, number, number, number[], number, number, string]} Figure SVG tag, CSS classes, term,

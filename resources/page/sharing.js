@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Links and files that leave the page.
-/* global askFor, button, engine, filled, html, labels, linkForOthers, notify */
-/* exported addressOf, copyLink, copyText, fileOfLink, saveFile */
-"use strict";
 
 const LONGEST_LINK = 100000; // as in raftcore/teaching/page/runlink.h
 
@@ -28,7 +25,7 @@ function fileOfLink(link) {
   try {
     const letters = atob((link.get("file") || "").slice(0, LONGEST_LINK).replace(/-/g, "+").replace(/_/g, "/"));
     return new TextDecoder().decode(Uint8Array.from(letters, letter => letter.charCodeAt(0)));
-  } catch (error) {
+  } catch {
     return "";
   }
 }
@@ -47,7 +44,7 @@ async function copyText(text, field) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
-  } catch (error) {
+  } catch {
     return false;
   }
 }
@@ -56,7 +53,7 @@ async function copyText(text, field) {
 async function copyLink(shown) {
   shown.pause();
   const link = linkForOthers(shown);
-  if (shown.lesson && shown.lesson.studentsCopy && link.has("lesson")) { // Nobody else has the file that was opened.
+  if (shown.lesson?.studentsCopy && link.has("lesson")) { // Nobody else has the file that was opened.
     link.delete("lesson");
     linkWithFile(shown.lesson.studentsCopy).forEach((value, name) => link.set(name, value));
     if (String(link).length > LONGEST_LINK) return notify(labels.tooLarge);

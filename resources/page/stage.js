@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Decides which view has the stage. Any other than the cluster lies over the picture, and so has the picture's size.
-/* global byId, isPhone */
-/* exported STAGE_KEYS, Stage, connectTabs */
-"use strict";
 
 /** @type {Record<string, string>} */
 const STAGE_KEYS = {c: "cluster", g: "logs", v: "votes", m: "messages"};

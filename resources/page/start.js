@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Runs before the rest of the page has arrived: it chooses the colors, and shows that the page is loading.
-/* exported switchTheme */
 "use strict";
 
 const THEME_KEY = "raftarium theme";
@@ -16,14 +15,14 @@ function switchTheme() {
   applyTheme();
   try {
     localStorage.setItem(THEME_KEY, chosenTheme);
-  } catch (error) {
+  } catch {
     // The choice lasts until the page is closed.
   }
 }
 
 try {
   chosenTheme = localStorage.getItem(THEME_KEY) || "";
-} catch (error) {
+} catch {
   // A sandboxed frame has no storage.
 }
 darkSystem.onchange = applyTheme;

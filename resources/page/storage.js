@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // What the browser keeps for the page. All tabs share it, and so do all pages of a site, such as each week's homework.
-/* global Engine, engine */
-/* exported haveSameMoves, isRecord, kept, movesOf, Notebook */
-"use strict";
 
 const STORAGE_PREFIX = "raftarium ";
 
@@ -25,7 +22,7 @@ const kept = {
    * done something worth keeping, never while the page loads, and only once. A refusal changes nothing.
    */
   protect() {
-    if (this.hasAskedToPersist || !navigator.storage || !navigator.storage.persist) return;
+    if (this.hasAskedToPersist || !navigator.storage?.persist) return;
     this.hasAskedToPersist = true;
     navigator.storage.persist().catch(() => undefined);
   },
@@ -35,7 +32,7 @@ const kept = {
     if (this.refused.has(key)) return this.refused.get(key) || "";
     try {
       return localStorage.getItem(STORAGE_PREFIX + key) || "";
-    } catch (error) {
+    } catch {
       return "";
     }
   },
@@ -51,7 +48,7 @@ const kept = {
       else localStorage.removeItem(STORAGE_PREFIX + key);
       this.refused.delete(key);
       return true;
-    } catch (error) {
+    } catch {
       this.refused.set(key, value);
       return false;
     }
@@ -66,7 +63,7 @@ const kept = {
     try {
       const value = JSON.parse(this.get(key));
       return isRecord(value) ? value : {};
-    } catch (error) {
+    } catch {
       return {};
     }
   },
@@ -77,7 +74,7 @@ const kept = {
     try {
       for (const key of Object.keys(localStorage))
         if (key.startsWith(STORAGE_PREFIX)) keys.add(key.slice(STORAGE_PREFIX.length));
-    } catch (error) {
+    } catch {
       // There is nothing more to list.
     }
     return [...keys].filter(key => key.startsWith(start) && this.get(key)).sort();
@@ -105,7 +102,7 @@ const kept = {
 function movesOf(attempt) {
   try {
     return JSON.parse(attempt).moves.map((/** @type {object} */ move) => JSON.stringify(move));
-  } catch (error) {
+  } catch {
     return [];
   }
 }
@@ -226,7 +223,7 @@ class Notebook {
     try {
       const work = {...empty, ...JSON.parse(kept.get(this.key) || "{}")};
       return {...work, answers: work.answers.map((/** @type {unknown} */ each) => each === null ? [] : [each].flat())};
-    } catch (error) {
+    } catch {
       return empty;
     }
   }

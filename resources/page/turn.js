@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Your turn: a lesson waits at a caption until the student has made its move.
-/* global askForCommand, button, engine, filled, html, labels, notify, progress */
-/* exported Turns */
-"use strict";
 
 /**
  * @typedef {{node: string, item: "usual" | "append" | "partition" | "task", title: string, hint: string}} Turn

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // See as S1. The engine makes a film of one frame of what that node knows, and the page draws it like any other.
-/* global button, byId, engine, extend, filled, html, labels, notify, rowAt, seconds, withoutAnswers */
-/* exported Viewpoint */
-"use strict";
 
 /**
  * @typedef {{film: Film, scene: Scene}} Still
@@ -55,7 +52,7 @@ class Viewpoint {
    * @param {Caption | undefined} caption at the playhead or ahead of it
    */
   follow(caption) {
-    const wanted = caption && caption.seeAs || "";
+    const wanted = caption?.seeAs || "";
     const isAtCaption = Boolean(caption && wanted && caption.time === this.player.time);
     if (wanted !== this.ofLesson || isAtCaption !== this.isAtCaption) this.chosen = this.ofLesson = wanted;
     this.isAtCaption = isAtCaption;
@@ -69,8 +66,8 @@ class Viewpoint {
   takeStill({selected, step, isSlow, shows}, caption) {
     const {player} = this, viewpoint = this.node(), {question} = player.quiz;
     /** @type {Still | undefined} */
-    const still = !viewpoint ? undefined : !engine ? structuredClone(caption && caption.still)
-      : player.ask("seeAs", {...selected, viewpoint, arriving: question && question.packet, isTold: step ? 1 : 0,
+    const still = !viewpoint ? undefined : !engine ? structuredClone(caption?.still)
+      : player.ask("seeAs", {...selected, viewpoint, arriving: question?.packet, isTold: step ? 1 : 0,
         isSlow: Number(isSlow), hasLogs: Number(shows("everything")), asksMe: Number(Boolean(question)),
         columns: player.votes.columnCount,
         wayBack: question || viewpoint === this.ofLesson || matchMedia("(hover: none)").matches ? "" : labels.wayBack});

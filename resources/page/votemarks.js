@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Draws an election into the picture: an arrow for each vote, and a seat for each vote that a candidate needs.
-/* global NOTE, RADIUS, along, fittedText, freeRoom, html, leftIn, roomOfDisc, svg, termClass, widthOfText */
-/* exported drawBallots, drawSeatsInLabel, drawSeatsNearby, legendOfVotes, widthOfSeats */
-"use strict";
 
 /**
  * A node is a position in the film's nodes.

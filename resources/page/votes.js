@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: MIT
 // The tabs Logs and Votes, the grid of all elections, and the race of the timers. The engine lays them out.
-/* global button, byId, connectTabs, engine, filled, html, labels, rowAt, speedBox, svg, termClass, update */
-/* exported VotesPanel, connectVotes */
-"use strict";
 
 /**
  * @typedef {[string, string, number, boolean, boolean]} VoteHead title, remark, term, whether it is of pre-votes, and

@@ -13,12 +13,12 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(SOURCE / "tests/support"), str(SOURCE / ".ci")]
+sys.path.insert(0, str(SOURCE / ".ci"))
 import condaforge  # noqa: E402
 import units  # noqa: E402
 
-# Zig would link its own C++ library, which has everything. The macro leaves only what Apple ships with macOS 13.3.
-AS_ON_A_MAC = ["-target", "aarch64-macos.13.3", "-U_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS",
+# Zig would link its own C++ library, which has everything. The macro leaves only what Apple ships with macOS 15.
+AS_ON_A_MAC = ["-target", "aarch64-macos.15.0", "-U_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS",
                "-D_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS=1"]
 NOT_ON_A_MAC = "#include <charconv>\nvoid read(const char* text, double& x) { std::from_chars(text, text + 1, x); }\n"
 

@@ -28,13 +28,13 @@ class LintTest(unittest.TestCase):
         self.top.mkdir()
         for name in (".clang-tidy", ".clang-format"):
             shutil.copy(TOP / name, self.top)
-        for name in ("resources/page/.eslintrc.json", "resources/page/tsconfig.json"):
+        for name in (".ci/eslint.config.js", "resources/page/tsconfig.json"):
             self.write(name, (TOP / name).read_text())
         unity = self.write("build/Unity/unity.cxx",
                            "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
         command = f'c++ -I"{self.top}" -isystem {self.home}/system -std=c++23 -c "{unity}"'
         self.write("build/compile_commands.json", json.dumps([{"file": str(unity), "command": command}]))
-        self.write(".ci/unlinted.txt", "ui/old.h\n")
+        self.write(".ci/unlinted.txt", "ui/old.h\n.ci/eslint.config.js\n")
         self.write("ui/old.h", UNTIDY.replace("\n", "  "))
 
     def write(self, name, text):
@@ -77,6 +77,7 @@ class LintTest(unittest.TestCase):
                 ("app/new.py", UNTYPED, "no-untyped-def"),
                 ("resources/page/new.js", "debugger;\n", "no-debugger"),
                 ("resources/page/new.js", "function same(value) { return value; }\nsame(1);\n", "TS7006"),
+                ("resources/page/new.js", "missing();\n", "TS2304"),
                 ("tests/new.go", "package   main\n", "+package main"),
                 ("script", "#!/bin/sh\nls $1\n", "SC2086")):
             with self.subTest(name):

@@ -28,8 +28,8 @@ class LessonsTest(unittest.TestCase):
         exercises = sorted(RESOURCES.glob("exercises/*.json"))
         files = sorted(RESOURCES.glob("scenarios/[0-9]*.json")) + exercises
         native = lines_of(NATIVE, TRANSLATIONS, *files)
-        self.assertGreaterEqual(int(lines_of("node", "--version")[0][1:].split(".")[0]), 26, "Node.js is too old")
-        portable = lines_of("node", "--no-warnings", HERE / "wasi.js", MODULE, TRANSLATIONS, *files)
+        portable = lines_of("sh", HERE.parent / "support/node.sh", "--no-warnings", HERE / "wasi.js",
+                            MODULE, TRANSLATIONS, *files)
         for expected, found in zip(native, portable):
             self.assertEqual(found, expected)
         self.assertEqual(len(portable), len(native))

@@ -1,37 +1,35 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Checks on Debian that the sources still suit Windows. Debian has MinGW and Wine, but no Qt for Windows.
+"""Checks on Debian that the sources still suit Windows. It has MinGW and Wine for that, but no Qt for Windows.
 
 usage: check.py platform BUILD_DIRECTORY    compiles the platform layer with MinGW, and runs its tests under Wine
        check.py syntax BUILD_DIRECTORY      parses all other sources as for Windows, with this system's headers of Qt
 """
 import os
-import re
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".ci"))
+import condaforge  # noqa: E402
 import units  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2]
-TARGET = "x86_64-w64-mingw32"
 WINE = Path("/usr/lib/wine")
 WARNINGS = ["-Wall", "-Wextra", "-Wpedantic", "-Wconversion", "-Wsign-conversion", "-Wshadow", "-Werror"]
-MACROS = ["-D" + name for name in re.findall(
-    r"add_compile_definitions\((.*)\)", (SOURCE / "resources/cmake/windows.cmake").read_text("utf-8"))[0].split()]
 
 
 def succeeds(*command, **options):
     return subprocess.run(command, stdin=subprocess.DEVNULL, check=False, **options).returncode == 0
 
 
-def check_platform(place):
+def check_platform(build, place):
     unit, program = place / "unit.cpp", place / "platform_test.exe"
     sources = sorted((SOURCE / "raftcore/platform/windows").glob("*.cpp"))
     unit.write_text("".join(f'#include "{each}"\n' for each in sources), encoding="utf-8")
-    if not succeeds(f"{TARGET}-g++-posix", "-std=c++23", *WARNINGS, *MACROS, f"-I{SOURCE}", unit,
+    macros = [flag for flag in units.for_windows(build) if flag.startswith("-D")]
+    if not succeeds(condaforge.mingw(build), "-std=c++23", *WARNINGS, *macros, f"-I{SOURCE}", unit,
                     SOURCE / "tests/windows/platform_test.cpp", "-static", "-lwinmm", "-lws2_32", "-o", program):
         return False
     # Wine gets no display and no home of the user's, and does not offer to install .NET or a browser.
@@ -47,7 +45,6 @@ def check_platform(place):
 
 def check_syntax(build):
     """Clang is twice as fast here as MinGW's compiler, and it reads the same headers."""
-    os.chdir(SOURCE)
     place = build / "windows"
     units.link_library_headers(place)
     compiled = units.compilations(build)
@@ -56,10 +53,9 @@ def check_syntax(build):
 
     def check_of(sources):
         file = units.joined(sources, place)
-        flags = [f"--target={TARGET}", *MACROS, f"-isystem{place}", *units.flags_of(sources, compiled)]
+        flags = [*units.for_windows(build), f"-isystem{place}", *units.flags_of(sources, compiled)]
         warnings = [*WARNINGS[:4], "-Wno-sign-conversion", "-Werror", "-Wno-unused-lambda-capture",
-                    "-Wno-missing-field-initializers",
-                    "-Wno-deprecated-declarations"]  # Clang finds one inside MinGW's std::stable_sort.
+                    "-Wno-missing-field-initializers"]
         return units.Check([units.CLANG, *flags, *warnings, "-fsyntax-only", str(file)], file, flags)
 
     checks = [check_of(sources) for sources in units.grouped([*files, Path("tests/windows/live_test.cpp")], compiled)]
@@ -71,7 +67,9 @@ def check_syntax(build):
 if __name__ == "__main__":
     if len(sys.argv) != 3 or sys.argv[1] not in ("platform", "syntax"):
         sys.exit(__doc__)
+    directory = Path(sys.argv[2]).resolve()
+    os.chdir(SOURCE)
     if sys.argv[1] == "syntax":
-        sys.exit(0 if check_syntax(Path(sys.argv[2]).resolve()) else 1)
-    with tempfile.TemporaryDirectory(dir=sys.argv[2]) as temporary:
-        sys.exit(0 if check_platform(Path(temporary).resolve()) else 1)
+        sys.exit(0 if check_syntax(directory) else 1)
+    with tempfile.TemporaryDirectory(dir=directory) as temporary:
+        sys.exit(0 if check_platform(directory, Path(temporary)) else 1)

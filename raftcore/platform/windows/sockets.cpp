@@ -49,7 +49,7 @@ bool sendDatagram(int socket, std::string_view bytes, const Destination& to)
 // Qt switches the first of these reports on when it makes a socket, so this must come after that.
 bool ignoreUndelivered(int socket)
 {
-    // SIO_UDP_CONNRESET and SIO_UDP_NETRESET; older headers of MinGW lack the second.
+    // SIO_UDP_CONNRESET and SIO_UDP_NETRESET; MinGW's headers lack the second.
     constexpr DWORD portUnreachable = IOC_IN | IOC_VENDOR | 12U,
                     timeToLiveExpired = IOC_IN | IOC_VENDOR | 15U;
     const auto switchOff = [socket](DWORD report) {

@@ -13,10 +13,8 @@ namespace {
 // policy off. Older versions refuse this call, and have no such policy.
 void keepTimersFineWhileHidden()
 {
-    // PROCESS_POWER_THROTTLING_STATE and its constants, which older headers of MinGW lack.
-    struct {
-        ULONG version, chosenPolicies, policiesThatAreOn;
-    } throttling{1, 4 /* PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION */, 0};
+    PROCESS_POWER_THROTTLING_STATE throttling{PROCESS_POWER_THROTTLING_CURRENT_VERSION,
+                                              PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION, 0};
     SetProcessInformation(GetCurrentProcess(), ProcessPowerThrottling, &throttling, sizeof throttling);
 }
 

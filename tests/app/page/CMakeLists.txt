@@ -10,3 +10,6 @@ foreach(name page picture engine exercise grade lesson position break place ques
   set_tests_properties(${name}_test PROPERTIES LABELS page TIMEOUT 600 COST 30)
   test_needs(${name}_test raftarium raftarium-cli)
 endforeach()
+
+add_test(NAME page_logic COMMAND sh ${PROJECT_SOURCE_DIR}/tests/support/node.sh --test ${CMAKE_CURRENT_SOURCE_DIR}/logic.test.js)
+test_needs(page_logic)

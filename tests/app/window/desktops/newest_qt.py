@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "support"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[4] / ".ci"))
 import condaforge  # noqa: E402
 
 TESTS = "^(ui_theme_.*|ui_manual_window|app_window_(room|arranging|elections|desktop|random|random_scripts))$"
