@@ -18,6 +18,10 @@ foreach(package ${CPACK_COMPONENTS_ALL})
   endforeach()
   file(WRITE ${doc}/changelog "raftarium (${CPACK_DEBIAN_PACKAGE_VERSION}) unstable; urgency=medium\n\n"
     "  * Release ${CPACK_PACKAGE_VERSION}.\n\n -- ${CPACK_PACKAGE_CONTACT}  ${now}\n")
+  file(GLOB programs ${share}/../bin/*)
+  foreach(program ${programs}) # Some compilers write their own folder into what they link.
+    execute_process(COMMAND patchelf --remove-rpath ${program} COMMAND_ERROR_IS_FATAL ANY)
+  endforeach()
   file(GLOB pages ${share}/man/man1/*.1)
   execute_process(COMMAND gzip -9n ${doc}/changelog ${pages} COMMAND_ERROR_IS_FATAL ANY)
   if(EXISTS ${share}/zsh/site-functions)

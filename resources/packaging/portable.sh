@@ -41,6 +41,7 @@ add_program() {
     install_component "$build" "$1" "$top"
     mkdir -p "$top/lib" "$top/libexec"
     mv "$top/bin/$1" "$top/libexec"
+    patchelf --remove-rpath "$top/libexec/$1" # Some compilers write their own folder into what they link.
     install -m 755 "$here/portable-launcher.sh" "$top/bin/$1"
 }
 
@@ -110,6 +111,7 @@ add_desktop_data() {
     add_qt_translations "$translations" "$top"
     credit /usr/share/X11/{xkb/rules/evdev,locale/compose.dir} "$translations/qtbase_de.qm"
     install -m 755 "$build/resources/libportableenvironment.so" "$top/lib"
+    patchelf --remove-rpath "$top/lib/libportableenvironment.so"
     patchelf --add-needed libportableenvironment.so "$top/libexec/raftarium"
 }
 

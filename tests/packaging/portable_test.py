@@ -195,6 +195,10 @@ class Window(unittest.TestCase):
         self.assertNotIn(self.top.parent.name, environment)
         self.assertEqual([file for file in window.mapped_files() if theirs in file.parents], [])
 
+    def test_our_files_name_no_folder_of_the_machine_that_packed_them(self):
+        ours = [*self.top.glob("libexec/*"), self.top / "lib/libportableenvironment.so"]
+        self.assertNotRegex(call("readelf", "--dynamic", *ours), "RPATH|RUNPATH")
+
     def test_it_has_the_command_line_the_licenses_and_the_source(self):
         export = ("scenario", "export", "e01", "-o")
         call(BUILD / "bin/raftarium-cli", *export, "built.html", cwd=self.home)

@@ -4,7 +4,7 @@ description: Installs the GCC, CMake and Node.js that Raftarium needs on Linux.
 runs:
   using: composite
   steps:
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - run: .ci/toolchain "$RUNNER_TEMP/toolchain"
