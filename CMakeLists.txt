@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: MIT
 cmake_minimum_required(VERSION 4.4)
 project(Raftarium VERSION 0.10.0 DESCRIPTION "A desktop program in which a real Raft cluster lives" LANGUAGES CXX)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
-  message(FATAL_ERROR "Raftarium needs GCC 16 or newer, but ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}. "
-    "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX.")
+include(resources/cmake/RaftariumCompiler.cmake)
+raftarium_check_compiler(complaint)
+if(complaint)
+  message(FATAL_ERROR "${complaint}")
 endif()
 
 set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 16)")
@@ -14,8 +15,9 @@ option(RAFTARIUM_ENGINE "Build the engine even if Qt is missing" OFF)
 option(RAFTARIUM_INSTALL "Add install rules" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_TESTS "Build the tests, which need the add-ons" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_BENCHMARKS "Add the target benchmarks" ON)
-option(RAFTARIUM_UNITY "Compile each library as one unit, and the headers that all need once" ON)
+option(RAFTARIUM_UNITY "Compile each unit of resources/cmake/units.cmake as one file" ON)
 option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (needs clang)" OFF)
+set(RAFTARIUM_COLD_FLAGS "" CACHE STRING "Further compiler flags for code whose speed does not matter, such as -Og")
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=…, for example address,undefined")
 
 set(CMAKE_CXX_STANDARD 23)
@@ -38,9 +40,6 @@ if(PROJECT_IS_TOP_LEVEL)
   if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
   endif()
-  set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
-  # Line numbers for stack traces are enough debug information; more doubles the time to build.
-  set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
   # GCC spends a tenth of its time collecting garbage unless it may use a gigabyte first.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
 
@@ -50,10 +49,12 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
   # __FILE__ is the same in every clone, so that ccache can share their objects.
   add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
-  include(CheckLinkerFlag)
-  check_linker_flag(CXX -fuse-ld=gold RAFTARIUM_HAS_GOLD) # takes half the time
-  if(RAFTARIUM_HAS_GOLD AND NOT WIN32 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # With Clang's sanitizers, it warns at every link.
-    add_link_options(-fuse-ld=gold)
+  if(LINUX AND NOT DEFINED CMAKE_LINKER_TYPE AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES -fuse-ld)
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=mold RAFTARIUM_HAS_MOLD)
+    if(RAFTARIUM_HAS_MOLD)
+      set(CMAKE_LINKER_TYPE MOLD)
+    endif()
   endif()
 endif()
 
@@ -107,168 +108,17 @@ if(RAFTARIUM_SANITIZE)
   add_link_options(-fsanitize=${RAFTARIUM_SANITIZE})
 endif()
 
-# What we ship carries its own C++ library, because the system's is often older than the compiler's. Qt goes on using the
-# system's, so the symbols of ours stay hidden.
-add_library(raftarium_own_runtime INTERFACE)
-if(LINUX AND NOT RAFTARIUM_SANITIZE)
-  target_link_options(raftarium_own_runtime INTERFACE -static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
-endif()
+include(resources/cmake/units.cmake)
+include(resources/cmake/libraries.cmake)
 
-# The headers that most files need, compiled once for all with the same options (RAFTARIUM_UNITY).
-function(precompiled_headers name header) # followed by the Qt module, if any
-  add_library(${name} OBJECT ${PROJECT_BINARY_DIR}/precompiled.cpp)
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(${name} PRIVATE raftarium_warnings ${ARGN})
-  if(ARGN)
-    target_compile_definitions(${name} PRIVATE QT_NO_KEYWORDS QT_NO_FOREACH)
-  endif()
-  target_precompile_headers(${name} PRIVATE <${header}>) # Without the brackets, CMake would write this clone's path.
-  # GCC recognizes a header with #pragma once by its bytes. So ccache must go by those too, and not by the
-  # preprocessor's output, which a changed comment leaves the same.
-  set_property(TARGET ${name} PROPERTY CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 ${CMAKE_CXX_COMPILER_LAUNCHER})
-endfunction()
-function(use_precompiled_headers name headers)
-  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess> # for ccache
-    $<TARGET_PROPERTY:${headers},INTERFACE_COMPILE_OPTIONS>)
-  target_precompile_headers(${name} REUSE_FROM ${headers})
-endfunction()
-# Code that does not run for every event or frame compiles a third faster with light optimization. Only such code
-# uses the precompiled headers, because a compiler rejects them at another level of optimization.
-set(RAFTARIUM_COLD_OPTIONS $<$<CONFIG:Release>:-Og>)
-if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
-  file(CONFIGURE OUTPUT precompiled.cpp CONTENT "// A library needs a file.\n")
-  precompiled_headers(headers_engine raftcore/cluster/lab/lab.h)
-  precompiled_headers(headers_core raftcore/precompiled.h Qt6::Core)
-  precompiled_headers(headers_gui ui/precompiled.h Qt6::Widgets)
-  target_precompile_headers(headers_engine PRIVATE <raftcore/analysis/index/runindex.h> <raftcore/trace/clusterstate.h>)
-  target_precompile_headers(headers_core PRIVATE <raftcore/cluster/cluster.h>)
-  target_precompile_headers(headers_gui PRIVATE <ui/session/session.h> <ui/theme/thememanager.h>)
-  target_compile_definitions(headers_core PRIVATE QT_NO_CAST_FROM_ASCII)
-  target_compile_definitions(headers_gui PRIVATE QT_NO_CAST_FROM_ASCII)
-  target_compile_options(headers_engine PUBLIC ${RAFTARIUM_COLD_OPTIONS})
-  target_compile_options(headers_core PUBLIC ${RAFTARIUM_COLD_OPTIONS})
-  target_compile_options(headers_gui PUBLIC ${RAFTARIUM_COLD_OPTIONS} -fno-exceptions) # the window neither throws nor catches
-endif()
-
-function(static_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "COLD;TYPE" "SOURCES;LINK;PRIVATE_LINK")
-  if(NOT arg_TYPE)
-    set(arg_TYPE STATIC)
-  endif()
-  add_library(${name} ${arg_TYPE} ${arg_SOURCES})
-  set_target_properties(${name} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
-  target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-  target_compile_features(${name} PUBLIC cxx_std_23)
-  target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
-  target_compile_definitions(${name} PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
-  if(arg_COLD)
-    target_compile_options(${name} PRIVATE ${RAFTARIUM_COLD_OPTIONS})
-  endif()
-endfunction()
-
-# raftarium_library(name [COLD] [ENGINE a.cpp …] [COLD_ENGINE b.cpp …] [SOURCES c.cpp …] LINK other …)
-# Headers are included by their path from the top: "raftcore/consensus/types.h".
-# The ENGINE sources of raftcore_x become engine_x, which links only the engine's parts of the other libraries.
-# COLD_ENGINE are further sources of engine_x, in a library that is otherwise hot.
-# raftcore_x links engine_x and adds the SOURCES, which may use Qt, threads and files.
-function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "COLD" "" "ENGINE;COLD_ENGINE;SOURCES;LINK;PRIVATE_LINK")
-  if(arg_ENGINE)
-    set(engine_link raftcore_consensus raftcore_platform)
-    foreach(other ${arg_LINK})
-      string(REPLACE raftcore_ engine_ other ${other})
-      if(other MATCHES ^engine_ AND TARGET ${other})
-        list(APPEND engine_link ${other})
-      endif()
-    endforeach()
-    string(REGEX REPLACE "^(raftcore|addon)_" engine_ engine ${name})
-    static_library(${engine} COLD ${arg_COLD} SOURCES ${arg_ENGINE} LINK ${engine_link})
-    if(arg_COLD_ENGINE)
-      static_library(${engine}_cold TYPE OBJECT COLD ON SOURCES ${arg_COLD_ENGINE} LINK ${engine_link})
-      target_sources(${engine} PRIVATE $<TARGET_OBJECTS:${engine}_cold>)
-    endif()
-    if(TARGET headers_engine AND arg_COLD)
-      use_precompiled_headers(${engine} headers_engine)
-    elseif(TARGET headers_engine AND arg_COLD_ENGINE)
-      use_precompiled_headers(${engine}_cold headers_engine)
-    endif()
-    if(NOT Qt6_FOUND)
-      return()
-    endif()
-    list(PREPEND arg_LINK ${engine})
-  endif()
-  if(NOT arg_SOURCES)
-    add_library(${name} INTERFACE)
-    target_link_libraries(${name} INTERFACE ${arg_LINK})
-    return()
-  endif()
-  static_library(${name} COLD ${arg_COLD} SOURCES ${arg_SOURCES} LINK ${arg_LINK} PRIVATE_LINK ${arg_PRIVATE_LINK})
-  cmake_language(EVAL CODE "cmake_language(DEFER CALL make_own_mocs ${name})") # subfolders may still add sources
-  target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH)
-  if(arg_COLD AND TARGET headers_gui AND "Qt6::Widgets" IN_LIST arg_LINK)
-    use_precompiled_headers(${name} headers_gui)
-  elseif(arg_COLD AND TARGET headers_core AND "Qt6::Core" IN_LIST arg_LINK)
-    use_precompiled_headers(${name} headers_core)
-  endif()
-endfunction()
-
-# Generates what x.cpp includes as "moc_x.cpp" (from x.h) or "x.moc" (from itself). AUTOMOC would also read every included
-# header and compile an empty file, which takes seconds for each target.
-function(make_own_mocs name)
-  get_target_property(sources ${name} SOURCES)
-  set(folder ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}) # Sources of two targets can have the same name.
-  set(moc_options "")
-  if(WIN32)
-    set(moc_options -D_WIN32) # Some test functions are only for one system.
-  endif()
-  foreach(source ${sources})
-    cmake_path(ABSOLUTE_PATH source)
-    if(NOT source MATCHES "\\.cpp$" OR NOT EXISTS ${source})
-      continue()
-    endif()
-    file(STRINGS ${source} includes REGEX "^#include \"(moc_.+\\.cpp|.+\\.moc)\"")
-    foreach(include ${includes})
-      string(REGEX REPLACE ".*\"(.+)\".*" "\\1" moc ${include})
-      set(input ${source})
-      if(moc MATCHES "^moc_(.+)\\.cpp")
-        cmake_path(REPLACE_FILENAME input ${CMAKE_MATCH_1}.h)
-      endif()
-      set(moc ${folder}/${moc})
-      add_custom_command(OUTPUT ${moc} COMMAND Qt6::moc ${moc_options} -o ${moc} ${input} DEPENDS Qt6::moc ${input} VERBATIM)
-      list(APPEND own_mocs ${moc})
-    endforeach()
-  endforeach()
-  if(own_mocs) # in a target of their own, they do not wait for the linked libraries
-    add_custom_target(${name}_mocs DEPENDS ${own_mocs})
-    add_dependencies(${name} ${name}_mocs)
-    set_property(GLOBAL APPEND PROPERTY RAFTARIUM_MOCS ${name}_mocs)
-    file(MAKE_DIRECTORY ${folder})
-    target_include_directories(${name} PRIVATE ${folder})
-  endif()
-endfunction()
-
-# raftarium_program(name SOURCES … LINK …)
-function(raftarium_program name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINK")
-  add_executable(${name} ${arg_SOURCES})
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  make_own_mocs(${name})
-  target_link_libraries(${name} PRIVATE raftarium_warnings ${arg_LINK})
-  target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
-    RAFTARIUM_VERSION="${PROJECT_VERSION}")
-endfunction()
-
-if(RAFTARIUM_WEBASSEMBLY)
-  add_subdirectory(raftcore EXCLUDE_FROM_ALL) # app/page/engine compiles its sources
-elseif(PROJECT_IS_TOP_LEVEL OR RAFTARIUM_INSTALL)
+if(PROJECT_IS_TOP_LEVEL OR RAFTARIUM_INSTALL)
   add_subdirectory(raftcore)
 else()
   add_subdirectory(raftcore EXCLUDE_FROM_ALL SYSTEM) # the parent builds only what it links
 endif()
 if(RAFTARIUM_PROGRAMS)
-  add_subdirectory(app) # its large units start first, so the small ones of ui keep all cores busy to the end
   add_subdirectory(ui)
+  add_subdirectory(app)
   add_subdirectory(translations)
   if(WIN32)
     describe_windows_program(raftarium "Raftarium")

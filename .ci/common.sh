@@ -23,29 +23,7 @@ quietly() {
     return 1
 }
 
-# The versions of Clang that build the engine for web pages, as in resources/cmake/clang.cmake. The lists name the first.
-clang_versions=(22 21 20 19 18)
-# ./run sets this to take another version where the first is missing. The linters of ./test need the first.
-accepts_any_clang=no
-
-# Prints the newest version whose libraries for WebAssembly are installed, or else known to apt, or else nothing.
-available_clang() {
-    local version
-    for version in "${clang_versions[@]}"; do
-        [[ $(dpkg-query -W -f '${db:Status-Abbrev}' "libc++-$version-dev-wasm32" 2>/dev/null) != ii* ]] ||
-            { echo "$version"; return; }
-    done
-    for version in "${clang_versions[@]}"; do
-        [[ ! $(apt-cache show "libclang-rt-$version-dev-wasm32" 2>/dev/null) ]] || { echo "$version"; return; }
-    done
-}
-
-listed_packages() {
-    local listed=${clang_versions[0]} chosen=
-    [[ $accepts_any_clang == no ]] || chosen=$(available_clang)
-    sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' |
-        sed -E -e '/^$/d' -e "s/-$listed(-|\$)/-${chosen:-$listed}\\1/"
-}
+listed_packages() { sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' | sed '/^$/d'; }
 
 is_macos() { [[ $OSTYPE == darwin* || $(uname 2>/dev/null) == Darwin ]]; }
 is_msys2() { [[ -n ${MSYSTEM:-} && $(uname 2>/dev/null) == *_NT-* ]]; } # Git Bash is a kind of MSYS2 too.
@@ -156,34 +134,29 @@ install_missing() {
         say "Going on with the package index that is here."
     outdated=$(outdated_qt) # The index may have been empty.
     [[ -z $outdated ]] || { leave_to_the_person "$outdated"; return; }
-    [[ $accepts_any_clang == no || $(available_clang) ]] ||
-        fail "The engine for web pages needs Clang (one of ${clang_versions[*]}), and apt knows none of these." \
-            "Add Debian's security archive or Ubuntu's universe to its sources. Plain ./run needs no Clang."
     missing=($(missing_packages)) # The new index may know more of the optional ones.
     say "Installing, with what they need (some minutes): ${missing[*]}"
     quietly "$top/build/apt-install.log" "${as_root[@]}" apt-get "${options[@]}" "${install[@]:1:3}" "${missing[@]}" ||
         fail "" "$portable_advice"
 }
 
-# One compiler takes up to 2.5 GB, most of them half as much: no more of them than there is memory for.
+# One compiler takes up to 3 GB: no more of them than there is memory for.
 compile_jobs() {
     local cores memory
     if is_macos; then
         cores=$(sysctl -n hw.ncpu 2>/dev/null || echo 2)
-        memory=$(sysctl -n hw.memsize 2>/dev/null | awk '{ print int($1 / 2684354560) + 1 }' || true)
+        memory=$(sysctl -n hw.memsize 2>/dev/null | awk '{ print int($1 / 3221225472) + 1 }' || true)
     else
         cores=$(nproc)
         # MemAvailable follows MemFree where it exists.
-        memory=$(awk '/^Mem(Free|Available)/ { jobs = int($2 / 2621440) + 1 } END { print jobs }' /proc/meminfo 2>/dev/null || true)
+        memory=$(awk '/^Mem(Free|Available)/ { jobs = int($2 / 3145728) + 1 } END { print jobs }' /proc/meminfo 2>/dev/null || true)
     fi
     (( ${memory:-$cores} < cores )) && cores=$memory
     printf '%s\n' "$cores"
 }
 
-# What ccache must overlook to keep what was compiled with precompiled headers.
-export CCACHE_SLOPPINESS=${CCACHE_SLOPPINESS:-pch_defines,time_macros}
-# With the first, another clone finds what this one has compiled. With the second, a precompiled header is hashed once.
-export CCACHE_BASEDIR=$top CCACHE_INODECACHE=1
+# With this, another clone finds what this one has compiled.
+export CCACHE_BASEDIR=$top
 
 # configure PRESET [cmake arguments …]
 configure() {

@@ -8,9 +8,6 @@ if(RAFTARIUM_ADDONS)
 endif()
 
 foreach(program raftarium raftarium-cli)
-  target_link_libraries(${program} PRIVATE raftarium_own_runtime)
-  # A linker keeps the first copy of an inline function that it sees. That must be an optimized one, not a COLD library's.
-  foreach(library cluster network trace check)
-    target_sources(${program} PRIVATE $<TARGET_OBJECTS:engine_${library}>)
-  endforeach()
+  target_compile_options(${program} PRIVATE ${RAFTARIUM_COLD_FLAGS})
+  link_units_first(${program})
 endforeach()

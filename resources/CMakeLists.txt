@@ -38,5 +38,6 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
 if(PROJECT_IS_TOP_LEVEL AND LINUX)
   include(packaging/debian.cmake)
   add_library(portableenvironment SHARED packaging/portableenvironment.cpp) # for packaging/portable.sh
-  target_link_libraries(portableenvironment PRIVATE raftarium_warnings raftarium_own_runtime ${CMAKE_DL_LIBS})
+  target_link_libraries(portableenvironment PRIVATE raftarium_warnings ${CMAKE_DL_LIBS})
+  raftarium_link_runtime(portableenvironment)
 endif()

@@ -39,4 +39,4 @@ endif()
 if(RAFTARIUM_INSTALL AND NOT RAFTARIUM_SANITIZE) # other programs cannot link instrumented libraries
   add_subdirectory(packaging)
 endif()
-add_subdirectory(repository) # last, because the linter needs every moc file
+add_subdirectory(repository)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # All but main(): so that tests can parse arguments and read what is written without a process.
-raftarium_library(app_cli COLD
+raftarium_library(app_cli
   SOURCES
     banner.cpp
     banner.h

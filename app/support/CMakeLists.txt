@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # What both programs need: recording to a file, chaos, units and refusals in words. No widgets.
-raftarium_library(app_support COLD
+raftarium_library(app_support
   SOURCES
     chaos.cpp
     chaos.h

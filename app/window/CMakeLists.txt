@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # All of the window but main(), so that a test can build it too. Each folder uses only those before it.
-raftarium_library(app_window COLD
+raftarium_library(app_window
   SOURCES
     common/actionbuilder.cpp common/actionbuilder.h
     common/backgroundwork.cpp common/backgroundwork.h

@@ -466,5 +466,3 @@ void MainWindow::closeEvent(QCloseEvent* event)
 }
 
 } // namespace app
-
-#include "moc_mainwindow.cpp"

@@ -29,5 +29,3 @@ std::optional<std::vector<Breakpoint>> BreakpointDesk::take()
 }
 
 } // namespace raft::cluster
-
-#include "moc_breakpointdesk.cpp"

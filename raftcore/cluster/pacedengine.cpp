@@ -305,5 +305,3 @@ void PacedEngine::beginStep(const command::Step& step)
 }
 
 } // namespace raft::cluster
-
-#include "moc_cluster.cpp"

@@ -32,3 +32,4 @@ raftarium_library(raftcore_consensus
 # Its assertions are on in every build: they cost next to nothing, the tests run what is shipped, and a node that
 # contradicts itself had better crash, which Raft can bear, than go on.
 target_compile_options(raftcore_consensus PRIVATE -UNDEBUG)
+raftarium_link_runtime(raftcore_consensus)

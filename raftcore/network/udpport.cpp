@@ -201,5 +201,3 @@ bool UdpPort::send(std::string_view datagram, const UdpAddress& to)
 }
 
 } // namespace raft
-
-#include "moc_udpport.cpp"

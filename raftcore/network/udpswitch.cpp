@@ -46,5 +46,3 @@ bool UdpSwitch::send(const NodeId& to, std::string_view datagram)
 }
 
 } // namespace raft
-
-#include "moc_udpswitch.cpp"

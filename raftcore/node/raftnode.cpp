@@ -502,5 +502,3 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
 
 } // namespace raft
 #include "raftnode.moc"
-
-#include "moc_raftnode.cpp"

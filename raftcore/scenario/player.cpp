@@ -157,5 +157,3 @@ void ScenarioPlayer::advance(raft::Time now)
 }
 
 } // namespace raft::scenario
-
-#include "moc_player.cpp"

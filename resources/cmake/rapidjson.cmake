@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # RapidJSON is used from a copy of its headers, for two reasons. Release 1.1.0 has an assignment to a constant in a
-# template that is never used, which Clang 19 and GCC 14 refuse. And a cross compiler must not see /usr/include.
+# template that is never used, which today's compilers refuse. And a cross compiler must not see /usr/include.
 find_path(RAFTARIUM_RAPIDJSON rapidjson/reader.h PATHS /usr/include /usr/local/include REQUIRED)
 set(rapidjson_copy ${PROJECT_BINARY_DIR}/include)
 # Homebrew's include/rapidjson is a relative link, and file(COPY) would copy the link instead of the headers.

@@ -2,7 +2,7 @@
 # A toolchain file for the engine as WebAssembly, with Debian's Clang and wasi-libc.
 set(CMAKE_SYSTEM_NAME Generic)
 set(CMAKE_SYSTEM_PROCESSOR wasm32)
-include(${CMAKE_CURRENT_LIST_DIR}/clang.cmake)
+find_program(RAFTARIUM_CLANG clang++-22 REQUIRED)
 set(CMAKE_TRY_COMPILE_PLATFORM_VARIABLES RAFTARIUM_CLANG)
 set(CMAKE_CXX_COMPILER ${RAFTARIUM_CLANG})
 set(CMAKE_CXX_COMPILER_TARGET wasm32-wasi) # Clang prefers the name wasm32-wasip1, but then misses Debian's crt1.o.

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
-# What a build with MinGW needs. It must apply to every target, because they share precompiled headers.
+# What a build with MinGW needs.
 
 # Strict C++ hides M_PI here. The C library has no EDQUOT, so it gets the number of ERROR_DISK_QUOTA_EXCEEDED, which is
-# also what SQLite reports. tests/windows/check.py reads this line.
+# also what SQLite reports. .ci/units.py reads this line.
 add_compile_definitions(_USE_MATH_DEFINES EDQUOT=1295)
 # A library that is compiled as one unit has more than 32,767 sections.
 add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wa,-mbig-obj>)

@@ -1,23 +1,16 @@
 # SPDX-License-Identifier: MIT
-# The corpora are replayed in every test run; fuzzing itself needs clang: -DRAFTARIUM_FUZZERS=ON.
+# The corpora are replayed in every test run; fuzzing itself needs the preset fuzz.
 raftarium_test(tst_fuzz_corpus SOURCES tst_fuzz_corpus.cpp fuzz_wire.cpp fuzz_schedule.cpp fuzz_messages.cpp fuzz_trace.cpp
   LINK raftcore_wire raftcore_scenario test_support_consensus LABELS wire TIMEOUT 120)
 test_helper(sample_datagrams SOURCES sample_datagrams.cpp LINK raftcore_cluster)
 
 if(RAFTARIUM_FUZZERS)
   if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    message(FATAL_ERROR "RAFTARIUM_FUZZERS needs clang: add -DCMAKE_CXX_COMPILER=clang++")
+    message(FATAL_ERROR "RAFTARIUM_FUZZERS needs Clang: use the preset fuzz")
   endif()
-  # The wire's sources are compiled once more, so that the fuzzer sees which of their branches an input reaches.
-  get_target_property(wire_sources raftcore_wire SOURCES)
-  list(FILTER wire_sources INCLUDE REGEX "\\.cpp$")
-  list(FILTER wire_sources EXCLUDE REGEX autogen)
-  list(TRANSFORM wire_sources PREPEND ${PROJECT_SOURCE_DIR}/raftcore/wire/)
-  raftarium_program(fuzz_wire SOURCES fuzz_wire.cpp ${wire_sources} LINK raftcore_consensus Qt6::Core ZLIB::ZLIB)
+  raftarium_program(fuzz_wire SOURCES fuzz_wire.cpp LINK raftcore_wire)
   target_compile_definitions(fuzz_wire PRIVATE RAFTARIUM_LIBFUZZER)
-  target_compile_options(fuzz_wire PRIVATE -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all)
   target_link_options(fuzz_wire PRIVATE -fsanitize=fuzzer,address,undefined)
-  # The others reach through many folders: the preset `fuzz` shows the fuzzer the branches of all of them.
   foreach(target Schedule Messages Trace)
     string(TOLOWER ${target} name)
     raftarium_program(fuzz_${name} SOURCES libfuzzer.cpp fuzz_${name}.cpp

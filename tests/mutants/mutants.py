@@ -8,8 +8,8 @@
 
 A mutant that no judge notices survives, and the exit code is 1.
 """
+import collections
 import functools
-import glob
 import json
 import os
 import queue
@@ -322,17 +322,17 @@ def judges(path):
     own_test = {"machinechoice": "mixedoptions_test", "sendwindow": "catchingup_test",
                 "forwardedrequests": "ordering_test", "embeddednodefile": "trimming_test"}.get(stem)
     if own_test:
-        yield own_test, own_test, [], 300
+        yield own_test, "test_cluster", class_in(f"raftcore/node/simulation/{own_test}.cpp"), 300
         return
     if path.startswith(N) and stem != "sessiontable":
-        yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
-        yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
+        yield "simulation_test", "test_cluster", ["SimulationTest", "aMemberStopsIfARecoveryGaveUpItsEntries", "aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain"], 60
+        yield "simulation_test", "test_cluster", ["RAFTARIUM_SEEDS=1-300", "SimulationTest", "noSlipLosesAWriteOrStopsTheMajority"], 600
         if stem == "resending":
             yield "resending_test", "test_cluster", class_in("raftcore/node/resending_test.cpp"), 60
         if stem in ("resending", "reminders", "turns"):  # Only the Lab needs a guard, and has no stream.
             yield "the monitor", "test_tools", class_in("raftcore/scenario/soak/answers_test.cpp") + ["theContractHoldsUnderChaos"], 300
         # Some bugs need a rare file together with a rare slip.
-        yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900
+        yield "simulation_test, more seeds", "test_cluster", ["RAFTARIUM_SEEDS=301-1500", "SimulationTest", "noSlipLosesAWriteOrStopsTheMajority"], 900
         return
     if path.startswith(C):
         for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
@@ -341,6 +341,9 @@ def judges(path):
     yield "sessions_test", "test_cluster", class_in("raftcore/node/sessions_test.cpp"), 120
     for nodes in ("3", "5"):
         yield f"soak of {nodes}", "raftarium-cli", ["soak", "--nodes", nodes, "--seeds", "24", "--for", "20s", "--no-shrink", "--quiet"], 600
+
+
+Unit = collections.namedtuple("Unit", "command made sources")
 
 
 class Workshop:
@@ -359,56 +362,59 @@ class Workshop:
         return shlex.split(line.split("&&")[1])
 
     @functools.cache
-    def compiler(self, folder):
-        """With the library's own flags, but for its precompiled header and the time spent on optimizing."""
+    def unit_with(self, path):
+        """The command that compiles this source, without its last words, the object that it makes, and all its sources."""
         with open(os.path.join(self.build, "compile_commands.json"), encoding="utf-8") as file:
-            commands = [each["command"] for each in json.load(file)]
-        command = next(each for each in commands if f"/CMakeFiles/{folder.replace('/', '_')}.dir/" in each and "cmake_pch" not in each.split()[-1])
-        return shlex.split(re.sub(r" -include \S+| -o .*", "", command)) + ["-Og", "-w"]
+            entries = [each for each in json.load(file) if "/Unity/" in each["file"]]
+        for entry in entries:
+            with open(entry["file"], encoding="utf-8") as file:
+                sources = [os.path.relpath(each, self.source) for each in re.findall(r'#include "(.+)"', file.read())]
+            if path in sources:
+                command, made = re.match(r"(.*) -o (\S+)", entry["command"]).groups()
+                return Unit((*shlex.split(command), "-Og", "-w"), made, tuple(sources))
+        sys.exit(f"no unit has {path}")
 
-    def compile(self, folder, name, text):
+    def compile(self, unit, name, text):
         stem = os.path.join(self.work, name.replace("/", "_"))
         with open(stem + ".cpp", "w", encoding="utf-8") as file:
             file.write(text)
-        subprocess.run(self.compiler(folder) + ["-c", stem + ".cpp", "-o", stem + ".o"], cwd=self.build, check=True)
+        subprocess.run([*unit.command, "-c", stem + ".cpp", "-o", stem + ".o"], cwd=self.build, check=True)
         return stem + ".o"
 
     @functools.cache
-    def unchanged(self, folder, *paths):
-        return self.compile(folder, paths[0], "".join(f'#include "{path}"\n' for path in paths))
+    def unchanged(self, unit, *paths):
+        return self.compile(unit, paths[0], "".join(f'#include "{path}"\n' for path in paths))
 
-    def library(self, folder, changed):
-        """The objects of the library in `folder`, with those in `changed` for their files. Files without mutants are compiled as one."""
-        files = sorted(glob.glob(f"{folder}/**/*.cpp", root_dir=self.source, recursive=True))
-        objects = [self.unchanged(folder, *(each for each in files if each not in self.mutable))]
-        return objects + [changed.get(each) or self.unchanged(folder, each) for each in files if each in self.mutable]
+    def library(self, unit, changed):
+        """The objects of the unit, with those in `changed` for their files. Files without mutants are compiled as one."""
+        objects = [self.unchanged(unit, *(each for each in unit.sources if each not in self.mutable))]
+        return objects + [changed.get(each) or self.unchanged(unit, each) for each in unit.sources if each in self.mutable]
 
-    def passes(self, folder, changed, target, arguments, seconds):
+    def passes(self, unit, changed, target, arguments, seconds):
         program = os.path.join(self.work, target)
         command = list(self.link_command(target))
         command[command.index("-o") + 1] = program
-        # A program names a library by its archive, and may also name its objects (link_libraries_first).
-        original = re.compile(rf"^{folder}/(lib\w+\.a$|CMakeFiles/)")
-        first = next(k for k, word in enumerate(command) if original.search(word))
-        command[first:] = self.library(folder, changed) + [word for word in command[first:] if not original.search(word)]
+        # The program names the unit's object (link_units_first), and so takes nothing from its archive.
+        place = command.index(unit.made)
+        command[place:place + 1] = self.library(unit, changed)
         subprocess.run(command, cwd=self.build, check=True)
         settings = [word for word in arguments if word.startswith("RAFTARIUM_")]
         environment = ["env", "QTEST_FUNCTION_TIMEOUT=900000", "RAFTARIUM_FIRST_FAILURE=1", *settings]
         return quietly([*environment, program, *arguments[len(settings):]], seconds, self.work) == 0
 
     @functools.cache
-    def passes_unchanged(self, folder, target, arguments, seconds):
-        return self.passes(folder, {}, target, list(arguments), seconds)
+    def passes_unchanged(self, unit, target, arguments, seconds):
+        return self.passes(unit, {}, target, list(arguments), seconds)
 
     def judge(self, path, text, replacement):
         """The first judge that fails with the change and passes without it."""
-        folder = "/".join(path.split("/")[:2])  # A library includes its subfolders.
+        unit = self.unit_with(path)
         with open(os.path.join(self.source, path), encoding="utf-8") as file:
-            mutant = self.compile(folder, "mutant", file.read().replace(text, replacement))
+            mutant = self.compile(unit, "mutant", file.read().replace(text, replacement))
         for name, target, arguments, seconds in judges(path):
-            if self.passes(folder, {path: mutant}, target, arguments, seconds):
+            if self.passes(unit, {path: mutant}, target, arguments, seconds):
                 continue
-            if not self.passes_unchanged(folder, target, tuple(arguments), seconds):
+            if not self.passes_unchanged(unit, target, tuple(arguments), seconds):
                 sys.exit(f"the unchanged sources fail already: {name}")
             return name
         return None

@@ -8,6 +8,7 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tempfile
 import time
 import unittest
@@ -15,6 +16,8 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
 BUILD = Path(sys.argv.pop(1)).resolve()
+# A machine with a newer compiler may have put that one's C++ library first.
+WITH_SYSTEM_LIBRARIES = ("env", f"LD_LIBRARY_PATH=/usr/lib/{sysconfig.get_config_var('MULTIARCH')}")
 
 
 def without(*packages):
@@ -54,13 +57,13 @@ class Library(Case):
                   f"-DSOURCE={SOURCE}", *options, *without("Qt6Gui", "Qt6Widgets", "Qt6Charts", "GIF", "Python3"),
                   *([] if has_qt else without("Qt6", "ZLIB")))
         self.call("cmake", "--build", "build")
-        self.assertEqual(self.call("build/majority"), "3\n")
+        self.assertEqual(self.call(*WITH_SYSTEM_LIBRARIES, "build/majority"), "3\n")
         self.assertNotIn("Qt", self.call("ldd", "build/majority"))
         if has_qt:
-            self.assertEqual(self.call("build/first"), "450 cents to the bakery\n")
+            self.assertEqual(self.call(*WITH_SYSTEM_LIBRARIES, "build/first"), "450 cents to the bakery\n")
             for file in self.place.glob("S?.*"):  # The next run would print this entry too.
                 file.unlink()
-            self.assertEqual(self.call("build/lab").count(" leads term "), 3)
+            self.assertEqual(self.call(*WITH_SYSTEM_LIBRARIES, "build/lab").count(" leads term "), 3)
 
     def test_find_package_in_a_moved_prefix(self):
         self.call("cmake", "--install", BUILD, "--prefix", self.place / "prefix")
@@ -76,6 +79,13 @@ class Library(Case):
         for library in elsewhere:
             self.assertIn(str(library), self.call("ninja", "-C", "build", "-t", "commands", "first"))
         self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}", "-DCOMPONENTS=consensus", has_qt=False)
+
+    def test_find_package_refuses_an_old_compiler(self):
+        self.call("cmake", "--install", BUILD, "--prefix", self.place, "--component", "libraftarium-dev")
+        (self.place / "old").mkdir()
+        (self.place / "old/version").write_text("#define _GLIBCXX_RELEASE 15\n")
+        with self.assertRaisesRegex(AssertionError, "Raftarium needs GCC 16 or newer"):
+            self.consume("find_package", f"-DCMAKE_PREFIX_PATH={self.place}", f"-DCMAKE_CXX_FLAGS=-I{self.place}/old")
 
     def test_the_installed_headers_are_those_that_the_public_ones_need(self):
         prefix = self.place / "prefix"
@@ -200,8 +210,18 @@ class Debian(Case):
             notices = (self.place / "usr/share/doc" / package / "copyright").read_text(encoding="utf-8")
             self.assertEqual([holder for holder in holders if holder not in notices], [], package)
         self.call("usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
-        # The system's C++ library may be older than the compiler's.
-        self.assertNotIn("libstdc++", self.call("readelf", "--dynamic", "usr/bin/raftarium", "usr/bin/raftarium-cli"))
+        for program in "usr/bin/raftarium", "usr/bin/raftarium-cli":
+            self.assertNotRegex(self.call("readelf", "--dynamic", program), "RPATH|RUNPATH")
+            self.call(*WITH_SYSTEM_LIBRARIES, program, "--version")
+
+    def test_a_run_path_that_the_compiler_wrote_is_not_shipped(self):
+        program = self.place / "raftarium-cli/usr/bin/raftarium-cli"
+        program.parent.mkdir(parents=True)
+        shutil.copy(BUILD / "bin/raftarium-cli", program)
+        self.call("patchelf", "--set-rpath", "/home/packer/toolchain/lib", program)
+        self.call("cmake", "-DCPACK_COMPONENTS_ALL=raftarium-cli", f"-DCPACK_TEMPORARY_DIRECTORY={self.place}",
+                  "-P", SOURCE / "resources/packaging/debianpolicy.cmake")
+        self.assertNotRegex(self.call("readelf", "--dynamic", program), "RPATH|RUNPATH")
 
 
 if __name__ == "__main__":

@@ -4,10 +4,8 @@
 usage: reuse_objects.py MAIN_BUILD FOLDER COMPILER ARGUMENTS...
 
 FOLDER is where the other build puts our objects, relative to its top. The preprocessor still runs with that build's own
-sources and flags, so a missing header fails as it would. Precompiled headers can hide a missing include, so a unit is
-compiled again unless both builds use them for it, or neither does.
+sources and flags, so a missing header fails as it would.
 """
-import json
 import os
 import shutil
 import subprocess
@@ -18,10 +16,7 @@ main, folder, command = Path(sys.argv[1]), sys.argv[2], sys.argv[3:]
 output = Path(command[command.index("-o") + 1])
 if output.is_relative_to(folder):
     same = output.relative_to(folder)
-    is_precompiled = any("cmake_pch" in word for word in command)
-    commands = [entry["command"] for entry in json.loads((main / "compile_commands.json").read_text(encoding="utf-8"))]
-    if any(f" -o {same} " in each and ("cmake_pch" in each) == is_precompiled for each in commands) \
-            and (main / same).exists():
+    if (main / same).exists():
         subprocess.run([*command, "-E"], check=True)
         shutil.copyfile(main / same, output)
         sys.exit()

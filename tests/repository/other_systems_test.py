@@ -3,6 +3,7 @@
 
 usage: other_systems_test.py FOLDER_THAT_HAS_RAPIDJSON
 """
+import re
 import shutil
 import subprocess
 import sys
@@ -44,17 +45,10 @@ class OtherSystems(unittest.TestCase):
         self.configure()
         self.assertNotIn("build webassembly:", (self.place / "build/build.ninja").read_text())
 
-    def test_the_newest_clang_with_libraries_for_webassembly_is_chosen(self):
-        for version, runtime in ((18, __file__), (19, __file__), (20, self.place / "missing.a")):
-            clang = self.place / f"clang++-{version}"
-            clang.write_text('#!/bin/sh\ncat "$0.runtime"\n')
-            clang.chmod(0o755)
-            Path(f"{clang}.runtime").write_text(str(Path(runtime).resolve()))
-        (self.place / "find.cmake").write_text('include("${FIND}")\nmessage("${RAFTARIUM_CLANG}")\n')
-        found = self.cmake(f"-DFIND={SOURCE}/resources/cmake/clang.cmake", f"-DCMAKE_PROGRAM_PATH={self.place}",
-                           "-DCMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH=OFF", "-DRAFTARIUM_CLANG=/uninstalled/clang++-22",
-                           "-P", "find.cmake")
-        self.assertEqual(found, f"{self.place}/clang++-19\n")
+    def test_a_packagers_flags_are_the_last_word(self):
+        self.configure("-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_CXX_FLAGS_RELEASE=-Os", "-DCMAKE_LINKER_TYPE=BFD")
+        rules = (self.place / "build/build.ninja").read_text()
+        self.assertEqual(set(re.findall(r" (-O\w|-fuse-ld=\w+)", rules)), {"-Os", "-fuse-ld=bfd"})
 
 
 if __name__ == "__main__":

@@ -268,7 +268,7 @@ class Checker:
             return
         target = folder_of(header)
         if target is None:
-            if header.split("/")[0] in PARTS + ("tests",) or quoted and not re.fullmatch(r"moc_\w+\.cpp|\w+\.moc", header):
+            if header.split("/")[0] in PARTS + ("tests",) or quoted and not re.fullmatch(r"\w+\.moc", header):
                 self.offend(path, number, f'"{header}": include by the path from the top, as raftcore/consensus/log.h')
             elif folder == "raftcore/consensus" and (header in NOT_IN_CONSENSUS or not re.match(r"[a-z_]+$", header)):
                 self.offend(path, number, f"<{header}>: the consensus machine is pure standard C++, without threads, "

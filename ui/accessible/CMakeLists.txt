@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_accessible COLD
+raftarium_library(ui_accessible
   SOURCES
     items.cpp
     items.h

@@ -202,5 +202,3 @@ bool TextView::event(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_textview.cpp" // NOLINT(bugprone-suspicious-include)

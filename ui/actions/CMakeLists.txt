@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_actions COLD
+raftarium_library(ui_actions
   SOURCES
     actionbutton.cpp
     actionmenus.cpp

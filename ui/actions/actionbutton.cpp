@@ -126,5 +126,3 @@ void ActionButton::paintEvent(QPaintEvent*)
 }
 
 } // namespace ui
-
-#include "moc_actionbutton.cpp"

@@ -396,5 +396,3 @@ void ActionRegistry::updateIcons()
 }
 
 } // namespace ui
-
-#include "moc_actionregistry.cpp"

@@ -293,5 +293,3 @@ void CommandPalette::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_commandpalette.cpp"

@@ -132,5 +132,3 @@ int PaletteDelegate::paintRight(QPainter* painter, const QRectF& rect, const QMo
 }
 
 } // namespace ui
-
-#include "moc_palettedelegate.cpp"

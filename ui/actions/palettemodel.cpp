@@ -232,5 +232,3 @@ Qt::ItemFlags PaletteModel::flags(const QModelIndex& index) const
 }
 
 } // namespace ui
-
-#include "moc_palettemodel.cpp"

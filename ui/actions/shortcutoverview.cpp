@@ -204,5 +204,3 @@ void ShortcutOverview::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_shortcutoverview.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_alight COLD
+raftarium_library(ui_alight
   SOURCES
     page.cpp
     page.h

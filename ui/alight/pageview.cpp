@@ -412,5 +412,3 @@ void PageView::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_pageview.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_branches COLD
+raftarium_library(ui_branches
   SOURCES
     branchgeometry.cpp
     branchgeometry.h

@@ -335,5 +335,3 @@ void BranchStrip::selectItem(int item)
 }
 
 } // namespace ui
-
-#include "moc_branchstrip.cpp"

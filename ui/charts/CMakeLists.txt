@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_charts COLD
+raftarium_library(ui_charts
   SOURCES
     canvaspainting.cpp
     chartcanvas.cpp

@@ -318,5 +318,3 @@ bool ChartCanvas::viewportEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_chartcanvas.cpp"

@@ -61,5 +61,3 @@ void ChartChooser::openUnder(QWidget* button, int width)
 }
 
 } // namespace ui
-
-#include "moc_chartchooser.cpp"

@@ -141,5 +141,3 @@ void ChartLegend::drawOn(QPainter& painter, double width, const Theme& theme) co
 }
 
 } // namespace ui
-
-#include "moc_chartlegend.cpp"

@@ -144,5 +144,3 @@ void ChartPane::resizeEvent(QResizeEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_chartpane.cpp"

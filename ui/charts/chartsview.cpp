@@ -335,5 +335,3 @@ QString ChartsView::explain(Chart chart, Time time)
 }
 
 } // namespace ui
-
-#include "moc_chartsview.cpp"

@@ -297,5 +297,3 @@ bool CurvesChart::viewportEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_curveschart.cpp"

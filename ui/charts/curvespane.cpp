@@ -118,5 +118,3 @@ void CurvesPane::paintEvent(QPaintEvent*)
 }
 
 } // namespace ui
-
-#include "moc_curvespane.cpp"

@@ -262,5 +262,3 @@ void HistogramView::keyPressEvent(QKeyEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_histogramview.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_clients COLD
+raftarium_library(ui_clients
   SOURCES
     clientspanel.cpp
     clientspanel.h

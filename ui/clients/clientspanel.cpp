@@ -435,5 +435,3 @@ void ClientsPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_clientspanel.cpp"

@@ -435,5 +435,3 @@ void HistoryView::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_historyview.cpp"

@@ -222,5 +222,3 @@ QVariant RequestsModel::headerData(int section, Qt::Orientation orientation, int
 }
 
 } // namespace ui
-
-#include "moc_requestsmodel.cpp"

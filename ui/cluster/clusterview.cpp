@@ -585,5 +585,3 @@ bool ClusterView::event(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_clusterview.cpp"

@@ -371,5 +371,3 @@ void Legend::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_legend.cpp" // NOLINT(bugprone-suspicious-include)

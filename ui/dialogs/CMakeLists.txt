@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_dialogs COLD
+raftarium_library(ui_dialogs
   SOURCES
     aboutdialog.cpp
     aboutdialog.h

@@ -59,5 +59,3 @@ AboutDialog::AboutDialog(ThemeManager& themes, QWidget* parent) : SpokenDialog(p
 }
 
 } // namespace ui
-
-#include "moc_aboutdialog.cpp"

@@ -111,5 +111,3 @@ void BookmarksDialog::remove()
 }
 
 } // namespace ui
-
-#include "moc_bookmarksdialog.cpp"

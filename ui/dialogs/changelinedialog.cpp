@@ -93,5 +93,3 @@ void ChangeLineDialog::choose(std::size_t line, int item)
 }
 
 } // namespace ui
-
-#include "moc_changelinedialog.cpp" // NOLINT(bugprone-suspicious-include)

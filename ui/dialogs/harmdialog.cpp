@@ -121,5 +121,3 @@ void HarmDialog::showAnswer(const Answer& answer)
 }
 
 } // namespace ui
-
-#include "moc_harmdialog.cpp" // NOLINT(bugprone-suspicious-include)

@@ -42,5 +42,3 @@ raft::RaftTuning LimitsDialog::tuning() const
 }
 
 } // namespace ui
-
-#include "moc_limitsdialog.cpp"

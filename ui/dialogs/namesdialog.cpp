@@ -71,5 +71,3 @@ NamesDialog::NamesDialog(const std::vector<raft::NodeId>& nodes, text::NodeNames
 }
 
 } // namespace ui
-
-#include "moc_namesdialog.cpp" // NOLINT(bugprone-suspicious-include)

@@ -377,5 +377,3 @@ raft::cluster::LabOptions NewClusterDialog::labOptions() const
 }
 
 } // namespace ui
-
-#include "moc_newclusterdialog.cpp"

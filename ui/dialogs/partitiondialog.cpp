@@ -144,5 +144,3 @@ void PartitionDialog::check()
 }
 
 } // namespace ui
-
-#include "moc_partitiondialog.cpp"

@@ -98,5 +98,3 @@ void PreferencesDialog::speak()
 }
 
 } // namespace ui
-
-#include "moc_preferencesdialog.cpp"

@@ -36,5 +36,3 @@ RulesDialog::RulesDialog(const raft::RuleBook& former, ThemeManager& themes, QWi
 }
 
 } // namespace ui
-
-#include "moc_rulesdialog.cpp"

@@ -338,5 +338,3 @@ QString ScenariosDialog::scenario() const
 }
 
 } // namespace ui
-
-#include "moc_scenariosdialog.cpp"

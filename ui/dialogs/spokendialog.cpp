@@ -41,5 +41,3 @@ bool SpokenDialog::event(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_spokendialog.cpp"

@@ -60,5 +60,3 @@ raft::cluster::command::AppendStream StreamDialog::stream() const
 }
 
 } // namespace ui
-
-#include "moc_streamdialog.cpp"

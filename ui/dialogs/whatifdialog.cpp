@@ -188,5 +188,3 @@ void WhatIfDialog::refresh()
 }
 
 } // namespace ui
-
-#include "moc_whatifdialog.cpp"

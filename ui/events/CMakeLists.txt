@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_events COLD
+raftarium_library(ui_events
   SOURCES
     aftermathteller.cpp
     aftermathteller.h

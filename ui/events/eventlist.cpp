@@ -654,5 +654,3 @@ void EventList::selectItem(int item)
 }
 
 } // namespace ui
-
-#include "moc_eventlist.cpp"

@@ -108,5 +108,3 @@ void EventsView::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_eventsview.cpp"

@@ -764,5 +764,3 @@ void Headline::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_headline.cpp"

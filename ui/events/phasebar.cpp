@@ -196,5 +196,3 @@ void PhaseBar::keyPressEvent(QKeyEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_phasebar.cpp" // NOLINT(bugprone-suspicious-include)

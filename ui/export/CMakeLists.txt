@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_export COLD
+raftarium_library(ui_export
   SOURCES
     figure.cpp
     figure.h

@@ -137,5 +137,3 @@ void FfmpegSink::fail(const QString& reason)
 }
 
 } // namespace ui::exports
-
-#include "moc_ffmpegsink.cpp"

@@ -312,5 +312,3 @@ void Film::work()
 }
 
 } // namespace ui::exports
-
-#include "moc_film.cpp"

@@ -147,5 +147,3 @@ void FilmDialog::check()
 }
 
 } // namespace ui::exports
-
-#include "moc_filmdialog.cpp"

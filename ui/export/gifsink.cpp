@@ -285,4 +285,3 @@ void GifSink::fail()
 
 } // namespace ui::exports
 
-#include "moc_gifsink.cpp"

@@ -96,5 +96,3 @@ bool HandoutDialog::hasAnswers() const
 }
 
 } // namespace ui::exports
-
-#include "moc_handoutdialog.cpp" // NOLINT(bugprone-suspicious-include)

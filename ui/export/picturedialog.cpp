@@ -212,5 +212,3 @@ void PictureDialog::showPreview()
 }
 
 } // namespace ui::exports
-
-#include "moc_picturedialog.cpp"

@@ -108,5 +108,3 @@ Time SpanBox::to() const
 bool SpanBox::isToTheEnd() const { return m_which->currentIndex() == Whole || m_which->currentIndex() == FromHere; }
 
 } // namespace ui::exports
-
-#include "moc_spanbox.cpp"

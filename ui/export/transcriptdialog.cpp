@@ -57,5 +57,3 @@ TranscriptOptions TranscriptDialog::options() const
 }
 
 } // namespace ui::exports
-
-#include "moc_transcriptdialog.cpp"

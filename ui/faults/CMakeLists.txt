@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_faults COLD
+raftarium_library(ui_faults
   SOURCES
     activefaults.cpp
     activefaults.h

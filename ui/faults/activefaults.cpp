@@ -195,5 +195,3 @@ void ActiveFaults::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_activefaults.cpp" // NOLINT(bugprone-suspicious-include)

@@ -189,5 +189,3 @@ void BlamePane::showEvent(QShowEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_blamepane.cpp" // NOLINT(bugprone-suspicious-include)

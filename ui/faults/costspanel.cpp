@@ -120,5 +120,3 @@ void CostsPanel::resizeEvent(QResizeEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_costspanel.cpp" // NOLINT(bugprone-suspicious-include)

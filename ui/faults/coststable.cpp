@@ -428,5 +428,3 @@ void CostsTable::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_coststable.cpp" // NOLINT(bugprone-suspicious-include)

@@ -331,5 +331,3 @@ void FaultForm::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_faultform.cpp"

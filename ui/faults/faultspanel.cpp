@@ -303,5 +303,3 @@ void FaultsPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_faultspanel.cpp"

@@ -343,5 +343,3 @@ bool LinkMatrix::event(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_linkmatrix.cpp"

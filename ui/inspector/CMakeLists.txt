@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_inspector COLD
+raftarium_library(ui_inspector
   SOURCES
     facts.cpp
     facts.h

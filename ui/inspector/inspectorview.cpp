@@ -184,5 +184,3 @@ void InspectorView::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_inspectorview.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_logs COLD
+raftarium_library(ui_logs
   SOURCES
     cellsprites.cpp
     cellsprites.h

@@ -545,5 +545,3 @@ void LogsView::selectItem(int item)
 }
 
 } // namespace ui
-
-#include "moc_logsview.cpp"

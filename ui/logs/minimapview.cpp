@@ -198,5 +198,3 @@ bool MinimapView::event(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_minimapview.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_machines COLD
+raftarium_library(ui_machines
   SOURCES
     sidebyside.cpp
     sidebyside.h

@@ -134,5 +134,3 @@ QVariant StateModel::headerData(int section, Qt::Orientation orientation, int ro
 }
 
 } // namespace ui
-
-#include "moc_statemodel.cpp"

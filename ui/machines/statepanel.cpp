@@ -163,5 +163,3 @@ void StatePanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_statepanel.cpp"

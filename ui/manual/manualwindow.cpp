@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/manual/manualwindow.h"
 
+#include "ui/manual/manualview.h"
 #include "ui/manual/pagestyle.h"
-#include "ui/manual/pageview.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -49,7 +49,7 @@ QDir builtInDocs()
 ManualWindow::ManualWindow(ThemeManager& themes, const QDir& folder)
     : QDialog(nullptr, Qt::Window)
     , m_themes(themes)
-    , m_view(new PageView(folder, themes, this))
+    , m_view(new ManualView(folder, themes, this))
     , m_sections(new QListWidget(this))
     , m_find(new QLineEdit(this))
     , m_count(new QLabel(this))
@@ -95,9 +95,9 @@ ManualWindow::ManualWindow(ThemeManager& themes, const QDir& folder)
     whole->addWidget(m_problem);
     whole->addLayout(body, 1);
 
-    connect(m_back, &QToolButton::clicked, m_view, &PageView::backward);
-    connect(m_forward, &QToolButton::clicked, m_view, &PageView::forward);
-    connect(m_contents, &QToolButton::clicked, m_view, &PageView::home);
+    connect(m_back, &QToolButton::clicked, m_view, &ManualView::backward);
+    connect(m_forward, &QToolButton::clicked, m_view, &ManualView::forward);
+    connect(m_contents, &QToolButton::clicked, m_view, &ManualView::home);
     connect(m_previous, &QToolButton::clicked, this, [this] { goToMatch(-1); });
     connect(m_next, &QToolButton::clicked, this, [this] { goToMatch(1); });
     connect(m_find, &QLineEdit::textChanged, this, &ManualWindow::findAsTyped);
@@ -107,9 +107,9 @@ ManualWindow::ManualWindow(ThemeManager& themes, const QDir& folder)
     };
     connect(m_sections, &QListWidget::currentRowChanged, this, goToSection);
     connect(m_sections, &QListWidget::itemClicked, this, goToSection); // The row may be the current one.
-    connect(m_view, &PageView::loaded, this, &ManualWindow::showPage);
-    connect(m_view, &PageView::moved, this, &ManualWindow::showPlace);
-    connect(m_view, &PageView::linkFailed, this, [this](const QUrl& link) {
+    connect(m_view, &ManualView::loaded, this, &ManualWindow::showPage);
+    connect(m_view, &ManualView::moved, this, &ManualWindow::showPlace);
+    connect(m_view, &ManualView::linkFailed, this, [this](const QUrl& link) {
         m_problem->setText(tr("Cannot open %1. Copy the address into your browser.").arg(link.toString()));
         m_problem->show();
     });
@@ -261,5 +261,3 @@ void ManualWindow::keyPressEvent(QKeyEvent* event)
 }
 
 } // namespace ui::manual
-
-#include "moc_manualwindow.cpp" // NOLINT(bugprone-suspicious-include)

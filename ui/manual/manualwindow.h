@@ -17,7 +17,7 @@ class ThemeManager;
 
 namespace ui::manual {
 
-class PageView;
+class ManualView;
 
 // The pages of docs/ and their pictures, as they were compiled into the program.
 [[nodiscard]] QDir builtInDocs();
@@ -29,7 +29,7 @@ class ManualWindow : public QDialog {
 public:
     explicit ManualWindow(ThemeManager& themes, const QDir& folder = builtInDocs());
 
-    [[nodiscard]] PageView& view() const { return *m_view; }
+    [[nodiscard]] ManualView& view() const { return *m_view; }
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -46,7 +46,7 @@ private:
     void markMatches();
 
     ThemeManager& m_themes;
-    PageView* m_view;
+    ManualView* m_view;
     QListWidget* m_sections;
     QLineEdit* m_find;
     QLabel *m_count, *m_englishOnly, *m_problem;

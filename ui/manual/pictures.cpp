@@ -81,5 +81,3 @@ void Pictures::drawObject(QPainter* painter, const QRectF& rect, QTextDocument*,
 }
 
 } // namespace ui::manual
-
-#include "moc_pictures.cpp" // NOLINT(bugprone-suspicious-include)

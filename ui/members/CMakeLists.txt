@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_members COLD
+raftarium_library(ui_members
   SOURCES
     board.cpp
     board.h

@@ -360,5 +360,3 @@ bool MembersBoard::isEditable() const
 }
 
 } // namespace ui
-
-#include "moc_membersboard.cpp"

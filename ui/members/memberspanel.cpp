@@ -121,5 +121,3 @@ void MembersPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_memberspanel.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_packets COLD
+raftarium_library(ui_packets
   SOURCES
     anatomy.cpp
     anatomy.h

@@ -172,5 +172,3 @@ QString BreakpointBook::whenWords(When when)
 }
 
 } // namespace ui
-
-#include "moc_breakpointbook.cpp"

@@ -197,5 +197,3 @@ void BreakpointEditor::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_breakpointeditor.cpp"

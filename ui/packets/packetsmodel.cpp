@@ -159,5 +159,3 @@ QVariant PacketsModel::headerData(int section, Qt::Orientation orientation, int 
 }
 
 } // namespace ui
-
-#include "moc_packetsmodel.cpp"

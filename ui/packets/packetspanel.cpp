@@ -541,5 +541,3 @@ void PacketsPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_packetspanel.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_position COLD
+raftarium_library(ui_position
   SOURCES
     positiondialog.cpp positiondialog.h
     positiongrid.cpp positiongrid.h

@@ -449,5 +449,3 @@ void PositionDialog::choose(Demonstration::Kind kind, raft::position::EntryId en
 }
 
 } // namespace ui
-
-#include "moc_positiondialog.cpp" // NOLINT(bugprone-suspicious-include)

@@ -295,5 +295,3 @@ void PositionGrid::keyPressEvent(QKeyEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_positiongrid.cpp" // NOLINT(bugprone-suspicious-include)

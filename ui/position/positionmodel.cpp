@@ -230,5 +230,3 @@ bool PositionModel::setData(const QModelIndex& cell, const QVariant& value, int 
 }
 
 } // namespace ui
-
-#include "moc_positionmodel.cpp" // NOLINT(bugprone-suspicious-include)

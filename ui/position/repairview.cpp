@@ -74,5 +74,3 @@ void RepairView::setRepairs(const raft::position::Repairs& repairs)
 }
 
 } // namespace ui
-
-#include "moc_repairview.cpp" // NOLINT(bugprone-suspicious-include)

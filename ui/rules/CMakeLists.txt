@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_rules COLD
+raftarium_library(ui_rules
   SOURCES
     rulesbrowser.cpp
     rulesbrowser.h

@@ -179,5 +179,3 @@ void RulesBrowser::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_rulesbrowser.cpp"

@@ -50,5 +50,3 @@ void RuleSetBox::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_rulesetbox.cpp" // NOLINT(bugprone-suspicious-include)

@@ -130,5 +130,3 @@ bool RulesFilter::filterAcceptsRow(int row, const QModelIndex& parent) const
 }
 
 } // namespace ui
-
-#include "moc_rulesmodel.cpp"

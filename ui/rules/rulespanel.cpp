@@ -120,5 +120,3 @@ void RulesPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_rulespanel.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_scenarios COLD
+raftarium_library(ui_scenarios
   SOURCES
     answering.cpp
     answering.h

@@ -63,5 +63,3 @@ void ChapterList::markChapterOf(int card)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_chapterlist.cpp" // NOLINT(bugprone-suspicious-include)

@@ -277,5 +277,3 @@ void ExercisePanel::resizeEvent(QResizeEvent* event)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_exercisepanel.cpp" // NOLINT(bugprone-suspicious-include)

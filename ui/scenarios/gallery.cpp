@@ -390,5 +390,3 @@ void Gallery::changeEvent(QEvent* event)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_gallery.cpp"

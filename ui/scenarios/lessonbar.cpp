@@ -123,5 +123,3 @@ void LessonBar::paintEvent(QPaintEvent*)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_lessonbar.cpp" // NOLINT(bugprone-suspicious-include)

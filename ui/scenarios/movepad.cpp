@@ -207,5 +207,3 @@ void MovePad::refreshLateMessages()
 }
 
 } // namespace ui::scenarios
-
-#include "moc_movepad.cpp" // NOLINT(bugprone-suspicious-include)

@@ -133,5 +133,3 @@ QVariant ScenarioList::data(const QModelIndex& index, int role) const
 }
 
 } // namespace ui::scenarios
-
-#include "moc_scenariolist.cpp"

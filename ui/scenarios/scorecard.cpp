@@ -118,5 +118,3 @@ bool ScoreCard::eventFilter(QObject* watched, QEvent* event)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_scorecard.cpp" // NOLINT(bugprone-suspicious-include)

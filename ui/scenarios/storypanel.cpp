@@ -804,5 +804,3 @@ void StoryPanel::paintEvent(QPaintEvent*)
 }
 
 } // namespace ui::scenarios
-
-#include "moc_storypanel.cpp"

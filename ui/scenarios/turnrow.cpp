@@ -45,5 +45,3 @@ void TurnRow::setWords(const QString& task, const QString& hint, const Theme& th
 }
 
 } // namespace ui::scenarios
-
-#include "moc_turnrow.cpp" // NOLINT(bugprone-suspicious-include)

@@ -104,5 +104,3 @@ void Bookmarks::remove(std::uint64_t id)
 }
 
 } // namespace ui
-
-#include "moc_bookmarks.cpp"

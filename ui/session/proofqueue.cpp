@@ -62,5 +62,3 @@ void ProofQueue::check(const why::Hypothesis& hypothesis, const raft::trace::His
 }
 
 } // namespace ui
-
-#include "moc_proofqueue.cpp" // NOLINT(bugprone-suspicious-include)

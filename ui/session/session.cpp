@@ -306,5 +306,3 @@ void Session::onClockChanged()
 }
 
 } // namespace ui
-
-#include "moc_session.cpp"

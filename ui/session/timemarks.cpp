@@ -21,5 +21,3 @@ void TimeMarks::choose(std::optional<Stretch> stretch, std::optional<std::size_t
 }
 
 } // namespace ui
-
-#include "moc_timemarks.cpp"

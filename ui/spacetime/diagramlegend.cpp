@@ -133,5 +133,3 @@ void DiagramLegend::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_diagramlegend.cpp" // NOLINT(bugprone-suspicious-include)

@@ -79,5 +79,3 @@ void LaneChooser::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_lanechooser.cpp" // NOLINT(bugprone-suspicious-include)

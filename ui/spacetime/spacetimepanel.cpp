@@ -349,5 +349,3 @@ void SpaceTimePanel::retranslate()
 }
 
 } // namespace ui
-
-#include "moc_spacetimepanel.cpp"

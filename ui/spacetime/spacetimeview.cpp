@@ -399,5 +399,3 @@ void SpaceTimeView::drawOn(QPainter& painter, QSizeF size, const Theme& theme)
 }
 
 } // namespace ui
-
-#include "moc_spacetimeview.cpp"

@@ -446,5 +446,3 @@ bool StepsView::viewportEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_stepsview.cpp" // NOLINT(bugprone-suspicious-include)

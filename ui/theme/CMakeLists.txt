@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_theme COLD
+raftarium_library(ui_theme
   SOURCES
     amountbox.cpp
     choices.cpp
@@ -21,4 +21,4 @@ raftarium_library(ui_theme COLD
     wheelguard.cpp
     ../../resources/icons/icons.qrc
   LINK Qt6::Widgets Qt6::Svg)
-set_target_properties(ui_theme PROPERTIES AUTORCC ON)
+set_target_properties(unit_views PROPERTIES AUTORCC ON)

@@ -208,5 +208,3 @@ void ThemeManager::dress()
 }
 
 } // namespace ui
-
-#include "moc_thememanager.cpp"

@@ -275,5 +275,3 @@ int ThemeStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWid
 }
 
 } // namespace ui
-
-#include "moc_themestyle.cpp"

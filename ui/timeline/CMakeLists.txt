@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_timeline COLD
+raftarium_library(ui_timeline
   SOURCES
     markpainting.cpp
     markpainting.h

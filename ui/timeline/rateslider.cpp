@@ -147,5 +147,3 @@ void RateSlider::mouseDoubleClickEvent(QMouseEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_rateslider.cpp"

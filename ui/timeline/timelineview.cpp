@@ -422,5 +422,3 @@ void TimelineView::drawOverview(QPainter& painter) const
 }
 
 } // namespace ui
-
-#include "moc_timelineview.cpp"

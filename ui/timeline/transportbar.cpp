@@ -209,5 +209,3 @@ void TransportBar::showTime()
 }
 
 } // namespace ui
-
-#include "moc_transportbar.cpp"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_tuning COLD
+raftarium_library(ui_tuning
   SOURCES
     tuningform.cpp
     tuningform.h

@@ -171,5 +171,3 @@ void TuningForm::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_tuningform.cpp"

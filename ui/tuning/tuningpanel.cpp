@@ -161,5 +161,3 @@ void TuningPanel::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_tuningpanel.cpp"

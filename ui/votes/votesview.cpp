@@ -394,5 +394,3 @@ void VotesView::keyPressEvent(QKeyEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_votesview.cpp" // NOLINT(bugprone-suspicious-include)

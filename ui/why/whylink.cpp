@@ -87,5 +87,3 @@ void WhyLink::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_whylink.cpp"

@@ -318,5 +318,3 @@ void WhyView::changeEvent(QEvent* event)
 }
 
 } // namespace ui
-
-#include "moc_whyview.cpp"

@@ -194,5 +194,3 @@ bool ModeBar::eventFilter(QObject* watched, QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_modebar.cpp" // NOLINT(bugprone-suspicious-include)

@@ -158,5 +158,3 @@ void RunStatus::changeEvent(QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_runstatus.cpp" // NOLINT(bugprone-suspicious-include)

@@ -161,5 +161,3 @@ void StatusLine::retranslate()
 }
 
 } // namespace app
-
-#include "moc_statusline.cpp"

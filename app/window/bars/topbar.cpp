@@ -312,5 +312,3 @@ void TopBar::changeEvent(QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_topbar.cpp"

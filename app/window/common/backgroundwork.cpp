@@ -73,5 +73,3 @@ void BackgroundWork::begin(const QString& title, const QString& label, Work work
 }
 
 } // namespace app
-
-#include "moc_backgroundwork.cpp"

@@ -83,5 +83,3 @@ void Languages::install()
 }
 
 } // namespace app
-
-#include "moc_languages.cpp"

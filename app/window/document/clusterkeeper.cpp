@@ -407,5 +407,3 @@ void ClusterKeeper::watchRecording()
 }
 
 } // namespace app
-
-#include "moc_clusterkeeper.cpp"

@@ -465,5 +465,3 @@ void Comparison::listCommands()
 }
 
 } // namespace app
-
-#include "moc_comparison.cpp"

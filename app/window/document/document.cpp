@@ -208,5 +208,3 @@ void Document::setActivity(Activity* activity)
 }
 
 } // namespace app
-
-#include "moc_document.cpp" // NOLINT(bugprone-suspicious-include)

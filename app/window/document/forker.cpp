@@ -92,5 +92,3 @@ void Forker::fork(Make make, Done done)
 }
 
 } // namespace app
-
-#include "moc_forker.cpp"

@@ -35,5 +35,3 @@ void RecordingJudge::judge(std::shared_ptr<const raft::trace::TraceStore> record
 }
 
 } // namespace app
-
-#include "moc_recordingjudge.cpp"

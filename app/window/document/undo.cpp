@@ -312,5 +312,3 @@ void Undo::startOver(std::unique_ptr<raft::cluster::Lab> lab)
 }
 
 } // namespace app
-
-#include "moc_undo.cpp" // NOLINT(bugprone-suspicious-include)

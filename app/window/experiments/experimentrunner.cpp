@@ -68,5 +68,3 @@ std::vector<soak::Group> ExperimentRunner::soFar() const
 }
 
 } // namespace app
-
-#include "moc_experimentrunner.cpp"

@@ -543,5 +543,3 @@ void ExperimentsDialog::askPicture()
 }
 
 } // namespace app
-
-#include "moc_experimentsdialog.cpp"

@@ -120,5 +120,3 @@ void OddsForm::run(std::uint64_t trials, std::uint64_t seed)
 }
 
 } // namespace app
-
-#include "moc_oddsform.cpp" // NOLINT(bugprone-suspicious-include)

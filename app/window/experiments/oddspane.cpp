@@ -189,5 +189,3 @@ void OddsPane::watch(std::size_t run)
 }
 
 } // namespace app
-
-#include "moc_oddspane.cpp" // NOLINT(bugprone-suspicious-include)

@@ -54,5 +54,3 @@ void SweepChart::open(const ui::charts::Near& place)
 }
 
 } // namespace app
-
-#include "moc_sweepchart.cpp" // NOLINT(bugprone-suspicious-include)

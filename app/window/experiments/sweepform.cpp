@@ -141,5 +141,3 @@ void SweepForm::run(odds::Sweep::Options options)
 }
 
 } // namespace app
-
-#include "moc_sweepform.cpp" // NOLINT(bugprone-suspicious-include)

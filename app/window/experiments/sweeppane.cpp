@@ -159,5 +159,3 @@ void SweepPane::watch(std::size_t curve, std::size_t point)
 }
 
 } // namespace app
-
-#include "moc_sweeppane.cpp" // NOLINT(bugprone-suspicious-include)

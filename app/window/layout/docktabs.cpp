@@ -152,5 +152,3 @@ bool DockTabs::eventFilter(QObject* watched, QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_docktabs.cpp"

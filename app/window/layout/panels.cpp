@@ -244,5 +244,3 @@ void Panels::moveFocus(int step, QWidget& middle)
 }
 
 } // namespace app
-
-#include "moc_panels.cpp" // NOLINT(bugprone-suspicious-include)

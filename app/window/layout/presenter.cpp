@@ -303,5 +303,3 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_presenter.cpp"

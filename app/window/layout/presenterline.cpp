@@ -170,5 +170,3 @@ void PresenterLine::changeEvent(QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_presenterline.cpp" // NOLINT(bugprone-suspicious-include)

@@ -59,5 +59,3 @@ void SideView::follow()
 }
 
 } // namespace app
-
-#include "moc_sideview.cpp" // NOLINT(bugprone-suspicious-include)

@@ -331,5 +331,3 @@ void Stage::followViewpoint()
 }
 
 } // namespace app
-
-#include "moc_stage.cpp" // NOLINT(bugprone-suspicious-include)

@@ -547,5 +547,3 @@ bool Workspaces::eventFilter(QObject* watched, QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_workspaces.cpp" // NOLINT(bugprone-suspicious-include)

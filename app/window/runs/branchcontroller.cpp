@@ -501,5 +501,3 @@ void BranchController::compareWithFile(const QString& path)
 }
 
 } // namespace app
-
-#include "moc_branchcontroller.cpp" // NOLINT(bugprone-suspicious-include)

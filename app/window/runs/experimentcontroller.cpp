@@ -292,5 +292,3 @@ void ExperimentController::apply(const odds::Value& value)
 }
 
 } // namespace app
-
-#include "moc_experimentcontroller.cpp" // NOLINT(bugprone-suspicious-include)

@@ -194,5 +194,3 @@ void Exporter::exportPage()
 }
 
 } // namespace app
-
-#include "moc_exporter.cpp"

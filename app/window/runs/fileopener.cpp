@@ -192,5 +192,3 @@ void FileOpener::openRecordings(const QStringList& paths)
 }
 
 } // namespace app
-
-#include "moc_fileopener.cpp" // NOLINT(bugprone-suspicious-include)

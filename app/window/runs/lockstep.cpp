@@ -131,5 +131,3 @@ void Lockstep::forkRight(std::uint64_t n, raft::Time at)
 }
 
 } // namespace app
-
-#include "moc_lockstep.cpp" // NOLINT(bugprone-suspicious-include)

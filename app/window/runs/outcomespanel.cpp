@@ -145,5 +145,3 @@ void OutcomesPanel::changeEvent(QEvent* event)
 }
 
 } // namespace app
-
-#include "moc_outcomespanel.cpp" // NOLINT(bugprone-suspicious-include)

@@ -184,5 +184,3 @@ void PacketHand::onStopped(const raft::cluster::BreakpointHit& hit)
 }
 
 } // namespace app
-
-#include "moc_packethand.cpp"

@@ -286,5 +286,3 @@ void RunController::recordingEnded(const QString& path, const QString& problem)
 }
 
 } // namespace app
-
-#include "moc_runcontroller.cpp" // NOLINT(bugprone-suspicious-include)

@@ -198,5 +198,3 @@ void ChallengeBar::refresh()
 }
 
 } // namespace app
-
-#include "moc_challengebar.cpp" // NOLINT(bugprone-suspicious-include)

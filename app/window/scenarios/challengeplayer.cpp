@@ -252,5 +252,3 @@ void ChallengePlayer::findHint()
 }
 
 } // namespace app
-
-#include "moc_challengeplayer.cpp" // NOLINT(bugprone-suspicious-include)

@@ -222,5 +222,3 @@ void ExerciseCommands::place()
 }
 
 } // namespace app
-
-#include "moc_exercisecommands.cpp" // NOLINT(bugprone-suspicious-include)

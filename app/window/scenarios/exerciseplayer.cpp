@@ -510,5 +510,3 @@ void ExercisePlayer::handIn()
 }
 
 } // namespace app
-
-#include "moc_exerciseplayer.cpp" // NOLINT(bugprone-suspicious-include)

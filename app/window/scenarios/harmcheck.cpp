@@ -115,5 +115,3 @@ void HarmCheck::showVerdict(raft::harm::Verdict verdict)
 }
 
 } // namespace app
-
-#include "moc_harmcheck.cpp" // NOLINT(bugprone-suspicious-include)

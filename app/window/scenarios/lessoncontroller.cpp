@@ -640,5 +640,3 @@ void LessonController::endActivity()
 }
 
 } // namespace app
-
-#include "moc_lessoncontroller.cpp" // NOLINT(bugprone-suspicious-include)

@@ -343,5 +343,3 @@ void LessonEditor::editDetails()
 }
 
 } // namespace app
-
-#include "moc_lessoneditor.cpp" // NOLINT(bugprone-suspicious-include)

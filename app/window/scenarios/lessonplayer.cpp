@@ -481,5 +481,3 @@ bool LessonPlayer::takeTurn(const std::vector<raft::cluster::Command>& commands)
 }
 
 } // namespace app
-
-#include "moc_lessonplayer.cpp" // NOLINT(bugprone-suspicious-include)

@@ -186,5 +186,3 @@ void QuizPlayer::dismiss()
 }
 
 } // namespace app
-
-#include "moc_quizplayer.cpp" // NOLINT(bugprone-suspicious-include)

@@ -230,5 +230,3 @@ QImage ScenarioPictures::draw(const Scene& scene, QSize pixels) const
 }
 
 } // namespace app
-
-#include "moc_scenariopictures.cpp"

@@ -344,5 +344,3 @@ void StoryTeller::tell()
 }
 
 } // namespace app
-
-#include "moc_storyteller.cpp"

@@ -206,5 +206,3 @@ void TourBar::paintEvent(QPaintEvent* /*event*/)
 }
 
 } // namespace app
-
-#include "moc_tourbar.cpp" // NOLINT(bugprone-suspicious-include)

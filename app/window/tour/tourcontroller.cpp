@@ -103,5 +103,3 @@ void TourController::refresh()
 }
 
 } // namespace app
-
-#include "moc_tourcontroller.cpp" // NOLINT(bugprone-suspicious-include)

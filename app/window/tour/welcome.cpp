@@ -69,5 +69,3 @@ void Welcome::paintEvent(QPaintEvent* /*event*/)
 }
 
 } // namespace app
-
-#include "moc_welcome.cpp" // NOLINT(bugprone-suspicious-include)

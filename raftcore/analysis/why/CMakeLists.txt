@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_why COLD
+raftarium_library(raftcore_why
   ENGINE
     account.cpp advice.cpp aftermath.cpp blame.cpp campaign.cpp causes.cpp claim.cpp commits.cpp commitstatus.cpp contrast.cpp costwords.cpp distance.cpp draft.cpp
     ending.cpp entries.cpp events.cpp evidence.cpp fates.cpp faults.cpp faultwords.cpp finding.cpp leader.cpp measure.cpp

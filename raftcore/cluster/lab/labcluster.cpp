@@ -264,5 +264,3 @@ std::unique_ptr<Lab> LabCluster::fork(std::uint64_t n, Observers observers,
 }
 
 } // namespace raft::cluster
-
-#include "moc_labcluster.cpp"

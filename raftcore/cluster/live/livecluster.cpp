@@ -282,5 +282,3 @@ void LiveCluster::saveTo(const QString& path, std::function<void(Result<Ok>)> do
 }
 
 } // namespace raft::cluster
-
-#include "moc_livecluster.cpp"

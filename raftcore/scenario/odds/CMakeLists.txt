@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_odds COLD
+raftarium_library(raftcore_odds
   SOURCES
     commandhistory.cpp commandhistory.h
     incident.cpp incident.h

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_course COLD
+raftarium_library(raftcore_course
   ENGINE
     authoring.cpp deadend.cpp difference.cpp exercise.cpp grading.cpp review.cpp sha256.cpp submission.cpp
   SOURCES

@@ -2,7 +2,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
-#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+#include <QtTest>
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Sessions, reads and snapshots over real sockets (dissertation §5, §6).
-#include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
+#include <QTest>
 
 #include "tests/raftcore/cluster/livescene.h"
 #include "tests/support/testclass.h"

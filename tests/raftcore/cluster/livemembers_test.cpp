@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Members and leadership over real sockets (dissertation §3.10, §4).
-#include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
+#include <QTest>
 
 #include "tests/raftcore/cluster/livescene.h"
 #include "tests/support/testclass.h"

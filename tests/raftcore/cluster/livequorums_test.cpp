@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What pre-votes, check-quorum and back-pressure achieve over real sockets.
-#include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
+#include <QTest>
 
 #include "tests/raftcore/cluster/livescene.h"
 #include "tests/support/testclass.h"

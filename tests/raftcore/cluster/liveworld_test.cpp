@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
+#include <QTest>
 
 #include "raftcore/cluster/live/liveengine.h"
 #include "raftcore/cluster/live/liveworld.h"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 // A program's own code cannot stall, abort or re-enter its node. These tests have real threads.
 #include "tests/raftcore/node/members.h"
+#include "tests/support/testclass.h"
 
 #include <atomic>
 #include <latch>
 #include <thread>
+
+namespace callbacks_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -285,5 +288,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(CallbacksTest)
+RAFTARIUM_TEST(CallbacksTest, QCoreApplication)
+
+} // namespace callbacks_test
+
 #include "callbacks_test.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 // How the entries of ranges and subscriptions reach a program, with real threads.
 #include "tests/raftcore/node/members.h"
+#include "tests/support/testclass.h"
 
 #include <atomic>
 #include <condition_variable>
 #include <thread>
+
+namespace readers_test {
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -214,5 +217,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ReadersTest)
+RAFTARIUM_TEST(ReadersTest, QCoreApplication)
+
+} // namespace readers_test
+
 #include "readers_test.moc"

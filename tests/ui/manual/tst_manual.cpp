@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include <QAbstractTextDocumentLayout>
-#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QtTest>
 
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/accessible/nameless.h"
+#include "ui/manual/manualview.h"
 #include "ui/manual/manualwindow.h"
-#include "ui/manual/pageview.h"
 #include "ui/theme/thememanager.h"
 
 #include <QApplication>
@@ -23,12 +23,12 @@
 namespace tst_manual {
 
 using namespace Qt::StringLiterals;
+using ui::manual::ManualView;
 using ui::manual::ManualWindow;
-using ui::manual::PageView;
 
 namespace {
 
-QList<QTextCharFormat> formatsOf(const PageView& view)
+QList<QTextCharFormat> formatsOf(const ManualView& view)
 {
     QList<QTextCharFormat> formats;
     for (QTextBlock block = view.document()->begin(); block.isValid(); block = block.next()) {
@@ -38,12 +38,12 @@ QList<QTextCharFormat> formatsOf(const PageView& view)
     return formats;
 }
 
-QString topLine(const PageView& view)
+QString topLine(const ManualView& view)
 {
     return view.cursorForPosition({30, 16}).block().text();
 }
 
-void click(PageView& view, const QString& words)
+void click(ManualView& view, const QString& words)
 {
     QTextCursor inside = view.document()->find(words);
     inside.setPosition(inside.selectionStart() + 1);
@@ -87,7 +87,7 @@ class ManualTest : public QObject {
         file.write(text);
     }
 
-    PageView& view() { return m_window->view(); }
+    ManualView& view() { return m_window->view(); }
 
 public Q_SLOTS:
     void openOnDesktop(const QUrl& address) { m_opened << address; }
@@ -140,7 +140,7 @@ private Q_SLOTS:
         window.resize(1100, 700);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
-        PageView& shown = window.view();
+        ManualView& shown = window.view();
         QStringList links; // Sorted, they load each page only once more.
         for (const QString& page : pages) {
             QVERIFY(shown.follow(QUrl(page)));
@@ -220,7 +220,7 @@ private Q_SLOTS:
 
     void otherLinksLeaveThePageAsItIs()
     {
-        const QSignalSpy failures(&view(), &PageView::linkFailed);
+        const QSignalSpy failures(&view(), &ManualView::linkFailed);
         click(view(), u"Web"_s);
         QCOMPARE(m_opened, QList{QUrl(u"https://example.org/a"_s)});
         click(view(), u"Gone"_s);

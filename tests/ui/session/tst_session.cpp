@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+#include <QtTest>
 
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"

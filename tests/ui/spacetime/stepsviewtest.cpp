@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QtTest>
 
 #include "raftcore/analysis/narration/steps.h"
 #include "raftcore/cluster/lab/lab.h"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(addon_exam COLD
+raftarium_library(addon_exam
   SOURCES
     entrytracker.cpp
     exam.cpp exam.h

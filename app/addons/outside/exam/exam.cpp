@@ -295,5 +295,3 @@ void Exam::abort(const QString& problem)
 }
 
 } // namespace raft::exam
-
-#include "moc_exam.cpp" // NOLINT(bugprone-suspicious-include)

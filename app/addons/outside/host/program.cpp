@@ -494,5 +494,3 @@ std::unique_ptr<OutsideCluster> Program::takeCluster()
 }
 
 } // namespace raft::outside
-
-#include "moc_program.cpp" // NOLINT(bugprone-suspicious-include)

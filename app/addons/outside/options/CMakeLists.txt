@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(addon_options COLD SOURCES outsideoptions.cpp LINK addon_exam app_support Qt6::Core)
+raftarium_library(addon_options SOURCES outsideoptions.cpp LINK addon_exam app_support Qt6::Core)

@@ -72,5 +72,3 @@ void LabPlay::look()
 }
 
 } // namespace app
-
-#include "moc_labplay.cpp" // NOLINT(bugprone-suspicious-include)

@@ -480,5 +480,3 @@ void OutsideController::refresh()
 }
 
 } // namespace app
-
-#include "moc_outsidecontroller.cpp" // NOLINT(bugprone-suspicious-include)

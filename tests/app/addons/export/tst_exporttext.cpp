@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QtTest> // Qt 6.4's moc needs this before the standard headers.
+#include <QtTest>
 
 #include "app/addons/export/csv.h"
 #include "app/addons/export/formats.h"

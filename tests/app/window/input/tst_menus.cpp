@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QtTest>
 
 #include "tests/app/window/input/labwindow.h"
 #include "tests/support/paths.h"
@@ -7,8 +7,8 @@
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/palettemodel.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/manual/manualview.h"
 #include "ui/manual/manualwindow.h"
-#include "ui/manual/pageview.h"
 
 #include <QAbstractButton>
 #include <QContextMenuEvent>

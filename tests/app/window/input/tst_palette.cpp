@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QtTest> // first: moc of Qt 6.4 needs it to read the standard headers
+#include <QtTest>
 
 #include "app/window/actions/palette.h"
 #include "app/window/common/verbplaces.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QAbstractButton>
 #include <QMessageBox>
-#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QtTest>
 
 #include "app/window/document/comparison.h"
 #include "app/window/layout/earlierlayout.h"

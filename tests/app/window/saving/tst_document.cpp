@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <QCheckBox>
-#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QtTest>
 
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/lessoncontroller.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // New lesson from this run: what its captions say, where they stand, and whether it plays the recorded run.
-#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+#include <QtTest>
 
 #include "app/window/scenarios/lessondraft.h"
 #include "raftcore/consensus/ruleset.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QTest> // first: moc cannot read <array>, which comes next, on its own
+#include <QTest>
 
 #include "tests/raftcore/analysis/check/replicated.h"
 #include "tests/support/testclass.h"

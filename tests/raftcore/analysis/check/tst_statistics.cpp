@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include <QTest> // first: moc cannot read <array>, which comes next, on its own
+#include <QTest>
 
 #include "raftcore/analysis/check/intervalset.h"
 #include "raftcore/analysis/index/indexer.h"

@@ -9,7 +9,7 @@ namespace raft::test {
 namespace {
 
 constexpr std::uint64_t sliceMs = 10;
-constexpr std::size_t mostNodes = 7;
+constexpr std::size_t mostMembers = 7;
 
 ClusterSetup setUp(std::uint64_t seed)
 {
@@ -133,7 +133,7 @@ private:
         std::vector<NodeId>& voters = change.target.voters;
         if (kind == 0 && voters.size() > 3)
             std::erase(voters, meetsLeader ? leader : m_victim);
-        else if (kind == 1 && m_play.cluster.members().size() < mostNodes)
+        else if (kind == 1 && m_play.cluster.members().size() < mostMembers)
             voters.push_back(m_play.cluster.add(NodeId::numbered(m_play.cluster.members().size() + 1)).id);
         else
             return;

@@ -8,8 +8,8 @@ foreach(name replicatedlog mixedoptions catchingup oldstore ordering waiting tri
   raftarium_test(${name}_test SOURCES ${name}_test.cpp LINK test_support_simulation TIMEOUT 300)
 endforeach()
 foreach(seeds 1-5000 5001-10000)
-  add_test(NAME simulation_${seeds} COMMAND simulation_test noSlipLosesAWriteOrStopsTheMajority)
+  add_test(NAME simulation_${seeds} COMMAND ${simulation_test_command} noSlipLosesAWriteOrStopsTheMajority)
   set_tests_properties(simulation_${seeds} PROPERTIES LABELS "long;simulation" TIMEOUT 3600
     ENVIRONMENT "RAFTARIUM_SEEDS=${seeds};QTEST_FUNCTION_TIMEOUT=3600000")
-  test_needs(simulation_${seeds} simulation_test)
+  test_needs(simulation_${seeds} ${test_program})
 endforeach()

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A new member gets a long log through a narrow link, which the leader's heartbeats must pass too.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace catchingup_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -198,5 +201,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(CatchingUpTest)
+RAFTARIUM_TEST(CatchingUpTest, QCoreApplication)
+
+} // namespace catchingup_test
+
 #include "catchingup_test.moc"

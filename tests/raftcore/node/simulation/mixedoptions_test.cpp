@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Members whose options plainLog and stateMachine differ. RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace mixedoptions_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -305,5 +308,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(MixedOptionsTest)
+RAFTARIUM_TEST(MixedOptionsTest, QCoreApplication)
+
+} // namespace mixedoptions_test
+
 #include "mixedoptions_test.moc"

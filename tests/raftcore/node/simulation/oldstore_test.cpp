@@ -2,6 +2,9 @@
 // Clusters that were founded before 0.10.0 without a state machine. storedclusters_test opens real files of one.
 #include "tests/raftcore/node/simulation/oldfiles.h"
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace oldstore_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -237,5 +240,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(OldStoreTest)
+RAFTARIUM_TEST(OldStoreTest, QCoreApplication)
+
+} // namespace oldstore_test
+
 #include "oldstore_test.moc"

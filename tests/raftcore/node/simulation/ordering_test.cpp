@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A client keeps many appends outstanding and never retries. RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace ordering_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -291,5 +294,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(OrderingTest)
+RAFTARIUM_TEST(OrderingTest, QCoreApplication)
+
+} // namespace ordering_test
+
 #include "ordering_test.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 // The contract of docs/reference/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
 
 #include <numeric>
+
+namespace replicatedlog_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -375,5 +378,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ReplicatedLogTest)
+RAFTARIUM_TEST(ReplicatedLogTest, QCoreApplication)
+
+} // namespace replicatedlog_test
+
 #include "replicatedlog_test.moc"

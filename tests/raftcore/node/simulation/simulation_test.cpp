@@ -7,7 +7,8 @@
 #include "tests/support/testclass.h"
 
 #include <QFile>
-#include <QTest>
+
+namespace simulation_test {
 
 using namespace raft::simulation;
 
@@ -259,5 +260,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SimulationTest)
+RAFTARIUM_TEST(SimulationTest, QCoreApplication)
+
+} // namespace simulation_test
+
 #include "simulation_test.moc"

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // What is trimmed is gone from files, backups and transfers. And what a node knows of its log without a leader.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace trimming_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -187,5 +190,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TrimmingTest)
+RAFTARIUM_TEST(TrimmingTest, QCoreApplication)
+
+} // namespace trimming_test
+
 #include "trimming_test.moc"

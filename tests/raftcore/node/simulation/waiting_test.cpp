@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A request does not time out while what it waits for makes progress, and does as soon as that stops.
 #include "tests/raftcore/node/simulation/threelogs.h"
+#include "tests/support/testclass.h"
+
+namespace waiting_test {
 
 using namespace raft;
 using namespace raft::simulation;
@@ -145,5 +148,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(WaitingTest)
+RAFTARIUM_TEST(WaitingTest, QCoreApplication)
+
+} // namespace waiting_test
+
 #include "waiting_test.moc"

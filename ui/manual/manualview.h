@@ -14,11 +14,11 @@ namespace ui::manual {
 
 // Shows one Markdown page of a folder, and follows its links. It keeps its own history, because QTextBrowser's would
 // load a page without our style, and remembers a place in pixels, which a new width or text size makes wrong.
-class PageView : public QTextBrowser {
+class ManualView : public QTextBrowser {
     Q_OBJECT
 
 public:
-    PageView(const QDir& folder, ThemeManager& themes, QWidget* parent);
+    ManualView(const QDir& folder, ThemeManager& themes, QWidget* parent);
 
     // Goes to "page.md", "page.md#heading" or "#heading", or gives a web address to the desktop. A path is
     // relative to the present page, or with a leading "/" to the folder.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "ui/manual/pageview.h"
+#include "ui/manual/manualview.h"
 
 #include "ui/manual/pictures.h"
 #include "ui/theme/thememanager.h"
@@ -18,7 +18,7 @@ namespace ui::manual {
 
 using namespace Qt::StringLiterals;
 
-PageView::PageView(const QDir& folder, ThemeManager& themes, QWidget* parent)
+ManualView::ManualView(const QDir& folder, ThemeManager& themes, QWidget* parent)
     : QTextBrowser(parent)
     , m_folder(folder)
     , m_themes(themes)
@@ -44,10 +44,10 @@ PageView::PageView(const QDir& folder, ThemeManager& themes, QWidget* parent)
             setHorizontalScrollBarPolicy(isCut ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
         },
         Qt::QueuedConnection);
-    connect(&themes, &ThemeManager::changed, this, &PageView::restyle);
+    connect(&themes, &ThemeManager::changed, this, &ManualView::restyle);
 }
 
-bool PageView::follow(const QUrl& link)
+bool ManualView::follow(const QUrl& link)
 {
     if (!link.isRelative())
         return (link.scheme() == u"https" || link.scheme() == u"http") && QDesktopServices::openUrl(link);
@@ -77,22 +77,22 @@ bool PageView::follow(const QUrl& link)
     return true;
 }
 
-void PageView::backward()
+void ManualView::backward()
 {
     travel(m_earlier, m_later);
 }
 
-void PageView::forward()
+void ManualView::forward()
 {
     travel(m_later, m_earlier);
 }
 
-void PageView::home()
+void ManualView::home()
 {
     follow(QUrl(u"/README.md"_s));
 }
 
-void PageView::travel(QList<Place>& from, QList<Place>& to)
+void ManualView::travel(QList<Place>& from, QList<Place>& to)
 {
     if (from.isEmpty())
         return;
@@ -101,7 +101,7 @@ void PageView::travel(QList<Place>& from, QList<Place>& to)
     Q_EMIT moved();
 }
 
-qsizetype PageView::currentHeading() const
+qsizetype ManualView::currentHeading() const
 {
     if (m_linkedHeading >= 0)
         return m_linkedHeading;
@@ -110,7 +110,7 @@ qsizetype PageView::currentHeading() const
     return std::ranges::partition_point(m_headings, isAbove) - m_headings.begin() - 1;
 }
 
-QTextDocument* PageView::read(const QString& page)
+QTextDocument* ManualView::read(const QString& page)
 {
     QFile file(m_folder.filePath(page));
     if (!page.endsWith(u".md") || page.startsWith(u"../") || QDir::isAbsolutePath(page)
@@ -122,7 +122,7 @@ QTextDocument* PageView::read(const QString& page)
     return text;
 }
 
-void PageView::present(const QString& page, QTextDocument* text)
+void ManualView::present(const QString& page, QTextDocument* text)
 {
     if (document()->parent() == this)
         document()->deleteLater(); // Qt may still be handling a click on one of its links.
@@ -135,19 +135,19 @@ void PageView::present(const QString& page, QTextDocument* text)
     Q_EMIT loaded();
 }
 
-QRectF PageView::rectOf(int block) const
+QRectF ManualView::rectOf(int block) const
 {
     return document()->documentLayout()->blockBoundingRect(document()->findBlockByNumber(block));
 }
 
-PageView::Place PageView::place() const
+ManualView::Place ManualView::place() const
 {
     const int block = cursorForPosition({qRound(document()->documentMargin()), 0}).blockNumber();
     const QRectF rect = rectOf(block);
     return {m_page, block, (verticalScrollBar()->value() - rect.top()) / std::max(1.0, rect.height())};
 }
 
-void PageView::returnTo(const Place& place)
+void ManualView::returnTo(const Place& place)
 {
     if (QTextDocument* text = place.page == m_page ? nullptr : read(place.page))
         present(place.page, text);
@@ -156,13 +156,13 @@ void PageView::returnTo(const Place& place)
     scrollTo(isTop ? 0 : rect.top() + place.share * std::max(1.0, rect.height()));
 }
 
-void PageView::scrollTo(double y)
+void ManualView::scrollTo(double y)
 {
     (void)document()->size(); // This finishes the layout, and with it the range of the scroll bar.
     verticalScrollBar()->setValue(qRound(y));
 }
 
-void PageView::restyle()
+void ManualView::restyle()
 {
     const Place before = place();
     if (QTextDocument* text = read(m_page)) {
@@ -171,14 +171,14 @@ void PageView::restyle()
     }
 }
 
-QMimeData* PageView::createMimeDataFromSelection() const
+QMimeData* ManualView::createMimeDataFromSelection() const
 {
     auto* copy = new QMimeData;
     copy->setText(textCursor().selection().toPlainText().remove(invisibleBreak));
     return copy;
 }
 
-void PageView::paintEvent(QPaintEvent* event)
+void ManualView::paintEvent(QPaintEvent* event)
 {
     {
         const QPoint scrolled(horizontalScrollBar()->value(), verticalScrollBar()->value());
@@ -189,14 +189,14 @@ void PageView::paintEvent(QPaintEvent* event)
     QTextBrowser::paintEvent(event);
 }
 
-void PageView::resizeEvent(QResizeEvent* event)
+void ManualView::resizeEvent(QResizeEvent* event)
 {
     const Place before = place();
     QTextBrowser::resizeEvent(event);
     returnTo(before);
 }
 
-void PageView::mousePressEvent(QMouseEvent* event)
+void ManualView::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() == Qt::BackButton)
         backward();
@@ -207,5 +207,3 @@ void PageView::mousePressEvent(QMouseEvent* event)
 }
 
 } // namespace ui::manual
-
-#include "moc_pageview.cpp" // NOLINT(bugprone-suspicious-include)
