@@ -24,7 +24,6 @@
 #include <QTimer>
 
 #include <algorithm>
-#include <cstdio>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -80,18 +79,6 @@ bool findDisplay([[maybe_unused]] int argc, [[maybe_unused]] char** argv, [[mayb
 #endif
 }
 
-// In place of this program; comes back only if that fails.
-void showInTerminal(const std::string& program, char** arguments)
-{
-    std::fputs("There is no display for the window, so the cluster runs in this terminal.\n", stderr);
-    std::string narrator = program + "-cli", command = "live";
-    std::vector<char*> all{narrator.data(), command.data()};
-    for (; *arguments; ++arguments)
-        all.push_back(*arguments);
-    all.push_back(nullptr);
-    raft::platform::execute(all.data());
-}
-
 // An archive brings the theme's fonts along, because the system may lack them.
 void loadOwnFonts()
 {
@@ -120,13 +107,8 @@ int main(int argc, char** argv)
     const bool hasConsole = raft::platform::borrowConsole();
     Closing closeDisplay;
     const bool hasDisplay = findDisplay(argc, argv, closeDisplay);
-    if (argc > 1 && argv[1] == std::string_view("--or-terminal")) { // what ./run asks for
-        if (!hasDisplay)
-            showInTerminal(argv[0], argv + 2);
-        argv[1] = argv[0];
-        ++argv;
-        --argc;
-    }
+    if (argc == 2 && argv[1] == std::string_view("--has-display")) // what ./run asks
+        return hasDisplay ? 0 : 1;
     // Qt would take options such as -style out of another program's command line, which follows "--".
     char** const program = std::find(argv, argv + argc, std::string_view("--"));
     QStringList programArguments;

@@ -47,7 +47,5 @@ bool processExists(std::int64_t id);
 // The command that starts this program once more, without arguments. Windows does not have this function.
 std::vector<std::string> ownCommand();
 void startSession(); // It is safe between fork and exec.
-// Runs the program arguments[0] in place of this one, and returns only if that fails. The list ends with null.
-void execute(char** arguments);
 
 } // namespace raft::platform

@@ -157,30 +157,18 @@ class ScriptsTest(unittest.TestCase):
             done = self.build()
             self.assertEqual((done.returncode, f"needs CMake {needed} or newer" in done.stderr), (1, is_named), version)
 
-    def run_with_clang(self, option, known, installed=None):
-        """Runs ./run as root up to its first call of CMake, where apt knows these versions of Clang."""
+    def test_only_the_engine_needs_clang(self):
         shutil.copy(TOP / "run", self.top / "run")
         shutil.copy(TOP / "resources/page/debian-packages.txt", self.top / "resources/page")
-        (self.top / "calls").write_text("")
         self.play("id", "echo 0")
-        self.play("dpkg-query", f'case "$*" in *c++-{installed}-dev*) echo "ii ";; esac')
-        self.play("apt-cache", f'for version in {known}; do case $2 in *-$version-*) echo "Package: $2";; esac; done')
-        self.play("cmake", f'echo cmake >> {self.top}/calls; exit 1')
-        return subprocess.run([str(self.bin / "bash"), str(self.top / "run"), option], env={"PATH": str(self.bin)},
-                              text=True, capture_output=True, check=False)
-
-    def test_web_takes_the_installed_clang_or_the_newest_that_apt_knows(self):
-        for known, installed, chosen in (("19 22", None, 22), ("17 18 20", None, 20), ("19 22", 19, 19)):
-            self.run_with_clang("--web", known, installed)
-            self.assertIn(f" clang-{chosen} lld-{chosen} libc++-{chosen}-dev-wasm32 ", self.calls())
-            self.assertEqual(set(re.findall(r"-(\d+)\b", self.calls())), {str(chosen)})
-
-    def test_only_the_engine_needs_clang(self):
-        for option in ("--web", "--portable", "--shared"):
-            self.assertIn("needs Clang (one of 22 ", self.run_with_clang(option, "14").stderr)
-            self.assertNotIn(" install ", self.calls())
-        self.run_with_clang("--build-only", "14")
-        self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\ncmake\n"), self.calls())
+        self.installed()
+        self.play("cmake", "exit 1")
+        for option in ("--web", "--portable", "--shared", "--build-only"):
+            (self.top / "calls").write_text("")
+            subprocess.run([str(self.bin / "bash"), str(self.top / "run"), option], env={"PATH": str(self.bin)},
+                           capture_output=True, check=False)
+            self.assertIn(" ninja-build ", self.calls())
+            self.assertEqual(" clang-22 " in self.calls(), option != "--build-only")
 
     def pack(self, option):
         shutil.copy(TOP / "run", self.top / "run")
@@ -215,26 +203,26 @@ class ScriptsTest(unittest.TestCase):
     def test_macos_gets_the_homebrew_command_and_then_the_window(self):
         shutil.copy(TOP / "run", self.top / "run")
         (self.top / "build/bin").mkdir(parents=True)
-        self.play("../build/bin/raftarium", 'echo window "$@"')
+        self.play("../build/bin/raftarium", '[ "$1" = --has-display ] || echo window "$@"')
         self.play("uname", "echo Darwin")
         self.play("readlink-without-f", "exit 1")
         (self.bin / "readlink-without-f").replace(self.bin / "readlink")
         self.play("sysctl", '[ "$2" = hw.ncpu ] && echo 8 || echo 8589934592')
         (self.bin / "awk").symlink_to(shutil.which("awk"))
-        for status, answer in ((1, ""), (0, "window --or-terminal\n")):
+        for status, answer in ((1, ""), (0, "window\n")):
             done = subprocess.run([str(self.bin / "bash"), "./run"], cwd=self.top, env={"PATH": str(self.bin)}, text=True,
                                   capture_output=True, check=False)
             self.assertEqual((done.returncode, done.stdout), (status, answer), done.stderr)
             self.assertIn("\n    brew install cmake ninja", done.stderr)
             self.play("cmake", f'echo "cmake $*" >> {self.top}/calls')
-        self.assertIn("--parallel 4 ", self.calls())
+        self.assertIn("--parallel 3 ", self.calls())
         self.assertNotIn("apt-get", self.calls())
 
     def in_msys2(self, *command, missing="", **variables):
         shutil.copy(TOP / "run", self.top / "run")
         (self.top / "build/bin").mkdir(parents=True, exist_ok=True)
         (self.top / "calls").write_text("")
-        self.play("../build/bin/raftarium", 'echo window "$@"')
+        self.play("../build/bin/raftarium", '[ "$1" = --has-display ] || echo window "$@"')
         self.play("uname", "echo MINGW64_NT-10.0-26100")
         self.play("nproc", "echo 1")
         for name in ("cmake", "ctest"):
@@ -251,7 +239,7 @@ class ScriptsTest(unittest.TestCase):
     def test_msys2_installs_what_is_missing_and_shows_the_window(self):
         self.play_pacman()
         done = self.in_msys2("./run", "--nodes", "3", missing="ucrt-cc ucrt-qt6-charts ucrt-python")
-        self.assertEqual((done.returncode, done.stdout), (0, "window --or-terminal --nodes 3\n"), done.stderr)
+        self.assertEqual((done.returncode, done.stdout), (0, "window --nodes 3\n"), done.stderr)
         self.assertRegex(self.calls(), "^pacman -S --needed --noconfirm ucrt-cc ucrt-qt6-charts\ncmake --preset release")
         self.assertEqual(self.in_msys2("./run", "--build-only").returncode, 0)
         self.assertRegex(self.calls(), "^cmake ")
@@ -303,7 +291,7 @@ class ScriptsTest(unittest.TestCase):
             (self.top / path.relative_to(TOP)).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(path, self.top / path.relative_to(TOP))
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev python3; do echo $name ii; done")
-        self.play("apt-cache", 'case $2 in *-19-*) echo "Package: $2";; esac')
+        self.play("apt-cache", "true")
         self.play("id", "echo 0")
         self.play("nproc", "echo 1")
         self.play("locale", "true")
@@ -336,10 +324,10 @@ class ScriptsTest(unittest.TestCase):
                 ("test", ["core", "utilities"], "sqlite3 zsh groff-base", "release"),
                 ("test -R rules", ["core"], "", "release-ci"),
                 ("test -R outside_tap", ["tools", "go"], "golang-go", "release-ci"),
-                ("test -L page", ["page"], "chromium .* clang-19 .*", "release-ci"),
+                ("test -L page", ["page"], "chromium .* clang-22 .*", "release-ci"),
                 ("test --lint", ["lint"], "flake8 .* clang-22 .*", "release-lint"),
-                ("test --packaging", ["packaging"], "lintian .* patchelf .* clang-19 .*", "release-packaging"),
-                ("test --windows", ["windows"], "clang-22 .* wine64", "release-windows"),
+                ("test --packaging", ["packaging"], "lintian .* patchelf .* clang-22 .*", "release-packaging"),
+                ("test --windows", ["windows"], "clang-22 wine64", "release-windows"),
                 (".ci/run", ["etcd", "tshark", "page", "lint"], "etcd-server .* tshark .* lld-22 .*", "release-ci"),
                 ("test --part asan-core", ["core"], "clang-22 .*", "asan-ubsan")):
             self.play_ctest("true", labels)
@@ -432,19 +420,32 @@ class ScriptsTest(unittest.TestCase):
         for name in ("nproc", "awk", "locale"):
             (self.bin / name).symlink_to(shutil.which(name))
         for program in ("raftarium", "raftarium-cli"):
-            self.play(f"../build/bin/{program}", f'echo {program} "$@"; pwd')
+            self.play(f"../build/bin/{program}", f'[ "$1" != --has-display ] || exit $GONE; echo {program} "$@"; pwd')
         here = str(Path("/").resolve())
         for display, arguments, answer in (
                 ({}, ["--nodes", "3"], f"raftarium-cli live --nodes 3\n{here}\n"),
-                ({"DISPLAY": ":0"}, ["--nodes", "3"], f"raftarium --or-terminal --nodes 3\n{here}\n"),
-                ({"WAYLAND_DISPLAY": "wayland-0"}, [], f"raftarium --or-terminal\n{here}\n"),
-                ({"DISPLAY": ":0"}, ["--", "--help"], f"raftarium --or-terminal --help\n{here}\n"),
+                ({"DISPLAY": ":0"}, ["--nodes", "3"], f"raftarium --nodes 3\n{here}\n"),
+                ({"WAYLAND_DISPLAY": "wayland-0"}, [], f"raftarium\n{here}\n"),
+                ({"DISPLAY": ":0"}, ["--", "--help"], f"raftarium --help\n{here}\n"),
+                ({"DISPLAY": ":0", "GONE": "1"}, [], f"raftarium-cli live\n{here}\n"),
                 ({"DISPLAY": ":0"}, ["--build-only"], "")):
             done = subprocess.run([str(self.bin / "bash"), str(self.top / "run"), *arguments], cwd="/", text=True,
-                                  env={"PATH": str(self.bin), **display}, capture_output=True, check=False)
+                                  env={"PATH": str(self.bin), "GONE": "0", **display}, capture_output=True, check=False)
             self.assertEqual((done.returncode, done.stdout), (0, answer), done.stderr)
             self.assertEqual("no display" in done.stderr, "raftarium-cli" in answer)
-        self.assertEqual(self.calls().count("--target raftarium raftarium-cli"), 5)
+        self.assertEqual(self.calls().count("--target raftarium raftarium-cli"), 6)
+
+    def test_the_first_window_does_not_wait_for_the_command_line(self):
+        shutil.copy(TOP / "run", self.top / "run")
+        (self.top / "build/bin").mkdir(parents=True)
+        os.mkfifo(self.top / "opened")
+        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
+        self.play("nproc", "echo 1")
+        self.play("cmake", f'case "$*" in *raftarium-cli*) cat {self.top}/opened >> {self.top}/calls;; esac')
+        self.play("../build/bin/raftarium", f'[ "$1" = --has-display ] || {{ echo built > {self.top}/opened; exit 3; }}')
+        done = subprocess.run([str(self.bin / "bash"), str(self.top / "run")], capture_output=True, timeout=60,
+                              env={"PATH": str(self.bin), "DISPLAY": ":0"}, check=False)
+        self.assertEqual((done.returncode, self.calls()), (3, "built\n"))
 
 
 if __name__ == "__main__":

@@ -203,9 +203,4 @@ void startSession()
     ::setsid();
 }
 
-void execute(char** arguments)
-{
-    ::execv(*arguments, arguments);
-}
-
 } // namespace raft::platform

@@ -86,7 +86,7 @@ void awaitEnd(pid_t program, int orders, int received)
         ::prctl(PR_SET_PDEATHSIG, adopts ? SIGKILL : 0); // The supervisor itself may be killed.
 #endif
         ::sigprocmask(SIG_SETMASK, &before, nullptr);
-        execute(command);
+        ::execv(*command, command);
         std::perror(*command);
         ::_exit(cannotExecute);
     }

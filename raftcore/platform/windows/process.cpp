@@ -210,9 +210,4 @@ bool processExists(std::int64_t id)
 
 void startSession() { }
 
-void execute(char** /*arguments*/)
-{
-    errno = ENOTSUP; // Windows cannot replace a process's program.
-}
-
 } // namespace raft::platform

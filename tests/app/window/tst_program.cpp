@@ -2,7 +2,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
-#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+#include <QtTest>
 
 #include <QDir>
 #include <QProcess>
@@ -83,10 +83,10 @@ private Q_SLOTS:
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitCode(), 0);
         QVERIFY(program.readAllStandardOutput().contains("--scenario"));
-        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--or-terminal"), QStringLiteral("--help")}); // as ./run does
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--has-display")}); // as ./run does
         QVERIFY(program.waitForFinished(30'000));
-        QCOMPARE(program.exitCode(), 0);
-        QVERIFY(program.readAllStandardOutput().contains("raftarium-cli"));
+        QCOMPARE(program.exitCode(), 1);
+        QCOMPARE(program.readAllStandardError(), "");
     }
 
     void aLanguageThatItDoesNotSpeakIsNamed()
