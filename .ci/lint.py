@@ -109,7 +109,8 @@ def main(build: Path, named: list[str], is_deep: bool) -> int:
          [file for file in python if file.parts[0] != "tests"]),
         (["shellcheck", "--external-sources"], shell),
         ([f"{linters}/bin/eslint", "--config=.ci/eslint.config.js", "--max-warnings=0"], scripts),
-        ([f"{linters}/bin/tsc", "--project"], list({file.parent for file in scripts if file.parts[0] == "resources"})),
+        *(([f"{linters}/bin/tsc", "--project"], [folder])
+          for folder in {file.parent for file in scripts if file.parts[0] not in ("tests", ".ci")}),
         (["gofmt", "-d"], go),  # the tap's test runs go vet, because the shim compiles only inside a lab
     ]
     results = [passes([*command, *map(str, inputs)]) for command, inputs in checks if inputs]
