@@ -52,10 +52,10 @@ def for_windows(build: Path) -> list[str]:
     """Clang's flags for MinGW's headers, but not for those that belong to the compiler itself."""
     report = subprocess.run([condaforge.mingw(build), "-xc++", "-E", "-v", os.devnull], capture_output=True, text=True,
                             check=True).stderr
-    folders = re.findall(r"^ (/\S*(?:/c\+\+\S*|/usr/include))$", report, re.MULTILINE)
+    folders = re.findall(r"^ (/.*(?:/include/c\+\+\S*|/sysroot/usr/include))$", report, re.MULTILINE)
     macros = re.findall(r"add_compile_definitions\((.*)\)", Path("resources/cmake/windows.cmake").read_text("utf-8"))
     return ["--target=x86_64-w64-mingw32", "-nostdlibinc", *(f"-D{each}" for each in macros[0].split()),
-            *(f"-idirafter{each}" if "/usr/" in each else f"-isystem{each}" for each in folders)]
+            *(f"-idirafter{each}" if each.endswith("/usr/include") else f"-isystem{each}" for each in folders)]
 
 
 def link_library_headers(folder: Path) -> None:
