@@ -99,8 +99,7 @@ target_compile_options(raftarium_warnings INTERFACE
   $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-unused-lambda-capture>
   $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>)
 if(RAFTARIUM_WEBASSEMBLY) # Sizes have 32 bits there, and the files of raftcore/platform/spill.h do not exist.
-  target_compile_options(raftarium_warnings INTERFACE -Wno-shorten-64-to-32 -Wno-sign-compare -Wno-unused-private-field
-    -Wno-shadow) # Several libraries share a unit.
+  target_compile_options(raftarium_warnings INTERFACE -Wno-shorten-64-to-32 -Wno-sign-compare -Wno-unused-private-field)
 endif()
 if(RAFTARIUM_SANITIZE)
   target_compile_options(raftarium_warnings INTERFACE -Wno-null-dereference) # optimized too

@@ -4,6 +4,7 @@
 #include "app/cli/extensions.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
+#include "app/cli/values.h"
 #include "app/cli/whytext.h"
 #include "app/support/commandline.h"
 #include "app/support/console.h"
@@ -38,21 +39,16 @@ struct WhyArguments {
     bool isJson = false;
 };
 
-raft::Error whyError(const QString& message)
-{
-    return {message.toStdString()};
-}
-
 raft::Result<WhyArguments> parseWhy(const QStringList& arguments)
 {
     app::CommandLine line(whyUsage());
     if (const auto read = line.read(arguments); !read)
         return read.error();
     if (line.words().size() > 1)
-        return whyError(
+        return error(
             Tr::tr("expected one recording; join those of embedded nodes with raftarium-cli trace merge"));
     if (line.words().empty())
-        return whyError(Tr::tr("expected one recording; see raftarium-cli why --help"));
+        return error(Tr::tr("expected one recording; see raftarium-cli why --help"));
     WhyArguments parsed{line.words().first()};
     parsed.isJson = line.isSet(QStringLiteral("json"));
     if (line.isSet(QStringLiteral("node")))
@@ -64,12 +60,12 @@ raft::Result<WhyArguments> parseWhy(const QStringList& arguments)
     if (reader.problem())
         return *reader.problem();
     if (parsed.period && (parsed.node || line.isSet(QStringLiteral("entry"))))
-        return whyError(Tr::tr("--period cannot be used together with --node or --entry"));
+        return error(Tr::tr("--period cannot be used together with --node or --entry"));
     if (line.isSet(QStringLiteral("entry"))) {
         const QString text = line.value(QStringLiteral("entry"));
         const std::uint64_t index = text.toULongLong();
         if (index == 0 || index >= raft::Index::limit)
-            return whyError(Tr::tr("--entry: “%1” is not a log index: expected a number from 1").arg(text));
+            return error(Tr::tr("--entry: “%1” is not a log index: expected a number from 1").arg(text));
         parsed.entry = raft::Index(index);
     }
     return parsed;
@@ -84,7 +80,7 @@ raft::Result<raft::NodeId> nodeCalled(const QString& name, const raft::trace::Cl
     if (found.size() == 1 && state.node(found.front()) != nullptr)
         return found.front();
     const QString nodes = ui::text::nodesInShort(context.nodes);
-    return whyError(
+    return error(
         found.size() > 1
             ? Tr::tr("--node: “%1” matches several nodes; choose one of %2")
                   .arg(name, ui::text::nodesInShort(found))
@@ -123,8 +119,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
                                const std::shared_ptr<const raft::trace::TraceStore>& run)
 {
     if (arguments.at > run->lastTime() + raft::Duration(500)) // Times are printed to the millisecond.
-        return whyError(
-            Tr::tr("--at: the recording ends at %1").arg(QString(ui::text::clock(run->lastTime()))));
+        return error(Tr::tr("--at: the recording ends at %1").arg(QString(ui::text::clock(run->lastTime()))));
     // In a log with whole seconds, "12 s" stands for all lines of that second.
     std::optional<raft::Time> at = arguments.at;
     if (at && raft::trace::logClockOf(*run) == raft::trace::LogClock::WholeSeconds)
@@ -134,7 +129,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     const raft::trace::ClusterState& state =
         at ? history.stateAt(*at) : history.stateAfter(ui::why::lastEventOfRun(*run));
     if (state.n == 0 || state.nodes.empty())
-        return whyError(Tr::tr("nothing has happened yet at that time"));
+        return error(Tr::tr("nothing has happened yet at that time"));
     const auto subject = subjectOf(arguments, state);
     if (!subject)
         return subject.error();
@@ -146,7 +141,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     evidence.deadline = arguments.deadline;
     ui::why::Choice choice;
     if (arguments.period > evidence.playhead)
-        return whyError(
+        return error(
             Tr::tr("--period: expected a time up to %1").arg(QString(ui::text::clock(evidence.playhead))));
     if (arguments.period) {
         const raft::index::Cost row =

@@ -2,7 +2,6 @@
 #include "app/support/chaos.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace app {
 
@@ -73,9 +72,8 @@ std::optional<Command> Chaos::harm(const raft::trace::ClusterState& state)
             return command::CutLink{node, other, true};
         break;
     case 4: {
-        const auto rest = state.nodes
-            | std::views::filter([&](const raft::trace::NodeState& n) { return n.id != node; })
-            | std::views::transform(&raft::trace::NodeState::id) | std::ranges::to<std::vector>();
+        std::vector<NodeId> rest = state.nodeIds();
+        std::erase(rest, node);
         return command::Inflict{fault::Partition{"isolate", {{node}, rest}}};
     }
     case 5: return command::Inflict{fault::Loss{{}, {}, 10'000 + draw(200'000)}};

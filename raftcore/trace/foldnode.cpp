@@ -473,7 +473,7 @@ bool Fold::voteInFlight(const NodeId& voter, const NodeId& candidate) const
     return std::any_of(m_state.inFlight.begin(), m_state.inFlight.end(), [&](const auto& item) {
         const PacketState& packet = item.second;
         return packet.from == voter && packet.to == candidate
-            && (holdsAny<VoteAccepted, VoteRejected>(*packet.msg));
+            && holdsAny<VoteAccepted, VoteRejected>(*packet.msg);
     });
 }
 

@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <ranges>
 
 namespace ui::branches {
 
@@ -127,9 +126,11 @@ void BranchTree::setCurrent(BranchId id)
 
 void BranchTree::appendRows(BranchId parent, int depth, std::size_t parentRow, std::vector<Row>& rows) const
 {
-    auto children = m_branches | std::views::filter([&](const Branch& branch) { return branch.parent == parent; })
-        | std::views::transform([](const Branch& branch) { return &branch; })
-        | std::ranges::to<std::vector<const Branch*>>();
+    std::vector<const Branch*> children;
+    for (const Branch& branch : m_branches) {
+        if (branch.parent == parent)
+            children.push_back(&branch);
+    }
     std::stable_sort(children.begin(), children.end(), [](const Branch* a, const Branch* b) { return a->forkEvent < b->forkEvent; });
     for (const Branch* child : children) {
         const std::size_t row = rows.size();

@@ -95,8 +95,7 @@ std::vector<FaultKind> allFaultKinds()
     std::vector<FaultKind> kinds;
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
         const auto fields = verb.parameters | std::views::filter(&Parameter::label)
-            | std::views::transform([](const Parameter& parameter) { return fieldFor(parameter); })
-            | std::ranges::to<std::vector<Field>>();
+            | std::views::transform(fieldFor) | std::ranges::to<std::vector<Field>>();
         const auto begun = faultBegunBy(verb.blank());
         if (begun && !fields.empty())
             kinds.push_back(

@@ -4,7 +4,6 @@
 #include "ui/faults/tr.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace ui::faults {
 
@@ -15,10 +14,10 @@ using Group = std::vector<NodeId>;
 
 namespace {
 
-Group without(const Group& all, const Group& some)
+Group without(Group all, const Group& some)
 {
-    return all | std::views::filter([&](const NodeId& id) { return !std::ranges::contains(some, id); })
-        | std::ranges::to<Group>();
+    std::erase_if(all, [&](const NodeId& id) { return std::ranges::contains(some, id); });
+    return all;
 }
 
 Group firstOf(const Group& all, std::size_t count)

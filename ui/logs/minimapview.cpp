@@ -90,7 +90,7 @@ void MinimapView::paintEvent(QPaintEvent*)
     drawSeen(painter);
 }
 
-// Runs of a term in its colour, paler where it is not committed; then the laneMargin of what is, and what differs.
+// Runs of a term in its colour, paler where it is not committed; then the edge of what is, and what differs.
 void MinimapView::drawLane(QPainter& painter, const Minimap::Lane& lane, double top, double height) const
 {
     const Theme& theme = m_themes.theme();

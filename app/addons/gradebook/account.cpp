@@ -2,8 +2,6 @@
 // Accounts for every file and every student, so that no earned point disappears without a warning.
 #include "app/addons/gradebook/gradebook.h"
 
-#include <ranges>
-
 namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
@@ -29,9 +27,11 @@ void warnOfUngraded(Gradebook& book)
     const auto senderOf = [](const GradedFile& file) {
         return file.senders.empty() ? QString::fromStdString(file.path) : file.senders.front().key();
     };
-    auto settled = book.files | std::views::filter([](const GradedFile& file) { return file.isGraded(); })
-        | std::views::transform([&](const GradedFile& file) { return senderOf(file); })
-        | std::ranges::to<std::set<QString>>();
+    std::set<QString> settled;
+    for (const GradedFile& file : book.files) {
+        if (file.isGraded())
+            settled.insert(senderOf(file));
+    }
     for (GradedFile& file : book.files) {
         const QString path = QString::fromStdString(file.path);
         const bool mayBeWork = file.isSubmission || file.isUnsupported || file.isPasted

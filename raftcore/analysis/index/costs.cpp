@@ -2,6 +2,7 @@
 #include "raftcore/analysis/index/costs.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace raft::index {
 
@@ -91,7 +92,7 @@ void RequestTally::add(const AttemptMark& mark, Duration deadline, Time until)
         if (state == State::Waiting && isAdded)
             m_waiting.emplace(mark.sent, mark.due);
         else if (state == State::Waiting)
-            m_waiting.extract({mark.sent, mark.due});
+            std::ignore = m_waiting.extract({mark.sent, mark.due});
         if (hasFailed && isAdded)
             m_failed.insert(std::ranges::upper_bound(m_failed, mark.sent), mark.sent);
         else if (hasFailed)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/citationtext.h"
 
-#include <ranges>
-
 namespace ui::text {
 
 Text citation(raft::Citation cited)
@@ -24,9 +22,11 @@ Text citation(raft::Citation cited)
 
 Text citations(std::span<const raft::Citation> list)
 {
-    const auto parts = list | std::views::filter([](const raft::Citation cited) { return !cited.isEmpty(); })
-        | std::views::transform([](const raft::Citation cited) { return citation(cited); })
-        | std::ranges::to<TextList>();
+    TextList parts;
+    for (const raft::Citation cited : list) {
+        if (!cited.isEmpty())
+            parts.push_back(citation(cited));
+    }
     return Text::join(parts, ", ");
 }
 

@@ -201,7 +201,7 @@ private:
             return lost->cause != raft::LossCause::ByHand;
         const auto* ignored = std::get_if<raft::MessageIgnored>(&event.body);
         return ignored != nullptr
-            && (raft::holdsAny<raft::why::StaleReply, raft::why::LogTooShort>(ignored->why));
+            && raft::holdsAny<raft::why::StaleReply, raft::why::LogTooShort>(ignored->why);
     }
 
     std::map<std::string, bool> m_clients; // and whether each one's stream runs

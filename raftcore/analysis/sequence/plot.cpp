@@ -279,7 +279,7 @@ private:
 
         remark(arrow.isCopy(), SequenceTr::tr("copy"));
         remark(isHeld, SequenceTr::tr("held"));
-        remark(ignored && (holdsAny<raft::why::StaleTerm, raft::why::StaleReply>(*ignored)),
+        remark(ignored && holdsAny<raft::why::StaleTerm, raft::why::StaleReply>(*ignored),
                SequenceTr::tr("stale"));
         remark(arrow.end == Arrow::End::Lost, SequenceTr::tr("lost"));
         arrow.remark = measured(m_view, Text::join(remarks, ", "));
@@ -400,7 +400,7 @@ private:
         std::vector<const index::FaultSpan*> spans;
         for (const index::FaultSpan& span : m_run.timeline().faults()) {
             if (span.began <= m_plot.events.last && (span.healed == 0 || span.healed > m_plot.events.first)
-                && (holdsAny<fault::Cut, fault::Partition>(span.fault)))
+                && holdsAny<fault::Cut, fault::Partition>(span.fault))
                 spans.push_back(&span);
         }
         std::vector<const Fault*> known;

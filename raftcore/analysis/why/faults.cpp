@@ -72,7 +72,7 @@ void tellMildCost(Draft& draft, const NodeState& leader, const ActiveFault& faul
 void tellUnwrittenDisk(Draft& draft, const FaultSpan& span)
 {
     const auto node = targetOf(span.fault);
-    if (!node || !(holdsAny<fault::FullDisk, fault::BrokenDisk>(span.fault))
+    if (!node || !holdsAny<fault::FullDisk, fault::BrokenDisk>(span.fault)
         || draft.evidence.all<Stopped, Started>(*node).before(span.healed) > span.began
         || draft.evidence.all<Stopped>(*node).before(span.began)
             > draft.evidence.all<Started>(*node).before(span.began))

@@ -10,7 +10,6 @@
 #include "raftcore/teaching/course/sha256.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace raft::course {
 
@@ -120,10 +119,11 @@ std::unique_ptr<cluster::Lab> startLab(const Assignment& assignment)
 
 std::vector<const scenario::Question*> questionsOf(const Scenario& exercise)
 {
-    auto questions = exercise.steps
-        | std::views::filter([](const scenario::Step& step) { return step.ask.has_value(); })
-        | std::views::transform([](const scenario::Step& step) { return &*step.ask; })
-        | std::ranges::to<std::vector<const scenario::Question*>>();
+    std::vector<const scenario::Question*> questions;
+    for (const scenario::Step& step : exercise.steps) {
+        if (step.ask)
+            questions.push_back(&*step.ask);
+    }
     if (exercise.exercise) {
         for (const scenario::Question& question : exercise.exercise->questions)
             questions.push_back(&question);

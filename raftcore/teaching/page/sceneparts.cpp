@@ -32,7 +32,7 @@ Values positionsOf(const std::vector<NodeId>& ids, const ClusterState& state)
 bool isDrawn(const trace::ActiveFault& active)
 {
     using namespace trace::fault;
-    return !active.repeat && (holdsAny<Down, Pause, Partition>(active.fault));
+    return !active.repeat && holdsAny<Down, Pause, Partition>(active.fault);
 }
 
 Values noticesIn(const Scene& scene)
