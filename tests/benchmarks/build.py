@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Times `./run --build-only` in fresh clones of two commits, by turns, without a compiler cache.
+"""Times ./run, ./test and ./run --web in a fresh clone of each commit, by turns, with empty caches. It needs Linux.
 
     tests/benchmarks/build.py HEAD~10 HEAD
 
-Install the packages of both first, and use an idle machine.
+Install the packages first, and use an idle machine.
 """
 import argparse
 import os
@@ -16,24 +16,52 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parents[2]
 
 
-def seconds_to_build(commit):
+def clone(commit: str, folder: Path) -> None:
     commit = subprocess.check_output(["git", "rev-parse", commit], cwd=TOP, text=True).strip()
-    with tempfile.TemporaryDirectory() as clone:
-        subprocess.run(["git", "clone", "--quiet", "--no-checkout", TOP, clone], check=True)
-        subprocess.run(["git", "checkout", "--quiet", commit], cwd=clone, check=True)
-        began = time.monotonic()
-        subprocess.run(["./run", "--build-only"], cwd=clone, env=dict(os.environ, CCACHE_DISABLE="1"), check=True)
-        return time.monotonic() - began
+    subprocess.run(["git", "clone", "--quiet", "--no-checkout", TOP, folder], check=True)
+    subprocess.run(["git", "checkout", "--quiet", commit], cwd=folder, check=True)
 
 
-def main():
+def cpu_seconds(process: int) -> float:
+    """The time of the process and of the children that it has waited for."""
+    fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
+    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+
+
+def measure(command: str, folder: Path) -> None:
+    """Prints when the command ends. ./run --version prints at the moment when the window would open."""
+    environment = dict(os.environ, CCACHE_DIR=f"{folder}-ccache", XDG_CACHE_HOME=f"{folder}-cache")
+    opens_window = command.endswith("--version")
+    if opens_window:
+        environment.update(DISPLAY=":0", QT_QPA_PLATFORM="offscreen")
+    began = time.monotonic()
+
+    def report(what: str, process: int) -> None:
+        print(f"{folder.name}: {what}: {(time.monotonic() - began) / 60:.1f} minutes, "
+              f"{cpu_seconds(process) / 60:.1f} CPU minutes", flush=True)
+
+    with subprocess.Popen(command.split(), cwd=folder, env=environment, stdout=subprocess.PIPE, text=True) as process:
+        assert process.stdout
+        if opens_window and process.stdout.readline():
+            report("until the window opens", process.pid)
+        output = process.stdout.read()
+        os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOWAIT)
+        report(command, process.pid)
+    if process.returncode != 0:
+        print(output, f"{command} has failed.", sep="\n", flush=True)
+
+
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("commits", nargs=2, metavar="COMMIT")
-    parser.add_argument("--rounds", type=int, default=1)
-    options = parser.parse_args()
-    for _ in range(options.rounds):
-        old, new = map(seconds_to_build, options.commits)
-        print(f"old {old:.0f} s, new {new:.0f} s, ratio {new / old:.2f}", flush=True)
+    parser.add_argument("commits", nargs="+", metavar="COMMIT")
+    commits = parser.parse_args().commits
+    with tempfile.TemporaryDirectory() as place:
+        folders = [Path(place) / f"commit-{number}" for number in range(1, len(commits) + 1)]
+        for commit, folder in zip(commits, folders):
+            clone(commit, folder)
+        for command in ("./run --version", "./test", "./run --web --build-only"):
+            for folder in folders:
+                measure(command, folder)
 
 
 if __name__ == "__main__":
