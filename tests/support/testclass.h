@@ -3,6 +3,9 @@
 
 #include <QTest>
 
+#include <concepts>
+#include <cstdint>
+
 // The test classes of several folders are compiled as one unit and share a program (tests/CMakeLists.txt). Each file
 // therefore keeps its names in a namespace of its own, and ends it with RAFTARIUM_TEST instead of QTEST_MAIN.
 namespace testclass {
@@ -30,6 +33,18 @@ template <class Size>
 Size sample(Size few, Size usual, Size every)
 {
     return triesEverySeed() ? every : triesFewSeeds() ? few : usual;
+}
+
+template <class Size>
+Size sample(Size few, Size usual)
+{
+    return sample(few, usual, usual);
+}
+
+// Whether plain ./test skips the case with this number, because it tries only one in so many.
+inline bool leavesOut(std::integral auto number, unsigned oneIn)
+{
+    return triesFewSeeds() && static_cast<std::uint64_t>(number) % oneIn != 0;
 }
 
 template <class Test, class Application>

@@ -119,7 +119,7 @@ class ClientTimesTest : public QObject {
 private Q_SLOTS:
     void noFaultMovesOrHidesARequest()
     {
-        for (std::uint32_t seed = 1; seed <= 40; ++seed) {
+        for (std::uint32_t seed = 1; seed <= testclass::sample(9U, 40U); ++seed) {
             const NodeId target = std::array{NodeId(), s2, NodeId("leader")}.at(seed % 3);
             const std::vector load{streamAt(200, 100, target), streamAt(3'000, 0)};
             std::vector<Planned> schedule = load;

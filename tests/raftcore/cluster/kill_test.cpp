@@ -22,17 +22,18 @@ class KillTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void killingTheWholeProcessFiftyTimesLosesNothingAcknowledged();
+    void killingTheWholeProcessAgainAndAgainLosesNothingAcknowledged();
 };
 
-void KillTest::killingTheWholeProcessFiftyTimesLosesNothingAcknowledged()
+void KillTest::killingTheWholeProcessAgainAndAgainLosesNothingAcknowledged()
 {
     QTemporaryDir place;
     const QString directory = place.filePath(QStringLiteral("cluster"));
     std::map<std::uint64_t, std::string> acknowledged;
     std::mt19937 random(11);
     int busyKills = 0;
-    for (int run = 1; run <= 50; ++run) {
+    const int runs = testclass::sample(10, 50);
+    for (int run = 1; run <= runs; ++run) {
         QProcess child;
         child.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         child.start(testclass::buildPath("bin/kill_child"), {directory, QString::number(run)});
@@ -61,7 +62,7 @@ void KillTest::killingTheWholeProcessFiftyTimesLosesNothingAcknowledged()
             QVERIFY2(isNew, "one index was acknowledged twice");
         }
     }
-    QVERIFY(busyKills >= 40);
+    QVERIFY(busyKills >= runs * 4 / 5);
     cluster::LiveOptions options = fastOptions(3);
     options.durable = true;
     options.directory = directory;

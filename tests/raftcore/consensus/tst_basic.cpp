@@ -243,7 +243,7 @@ private Q_SLOTS:
         int retries = 0;
         int overwrites = 0;
         int commits = 0;
-        for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(80U, 400U); ++seed) {
             Lockstep both(seed, basic(1 + seed % 5));
             const std::string difference = both.run(2'000);
             QVERIFY2(difference.empty(), ("seed " + std::to_string(seed) + ": " + difference).c_str());
@@ -252,7 +252,7 @@ private Q_SLOTS:
             commits += both.commits;
         }
         qInfo("%d retries, %d overwrites, %d commits", retries, overwrites, commits);
-        QVERIFY(retries > 500 && overwrites > 200 && commits > 5'000);
+        QVERIFY(testclass::triesFewSeeds() || (retries > 500 && overwrites > 200 && commits > 5'000));
     }
 
     void eachOptimizationIsNoticed()

@@ -221,8 +221,8 @@ private Q_SLOTS:
     // If the repetition is fair, the true outage is as likely to have any rank among three repeated ones.
     void theTrueOutageFallsIntoEachQuarter()
     {
-        const auto seeds = static_cast<std::uint64_t>(std::max(
-            testclass::triesFewSeeds() ? 150 : 600, qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS")));
+        const auto seeds = static_cast<std::uint64_t>(
+            std::max(testclass::sample(60, 600), qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS")));
         std::array<std::array<int, 4>, kindsOfIncident + 1> quarters{}; // The last row has the sums.
         for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const auto [run, at] = randomIncident(seed);
@@ -258,7 +258,7 @@ private Q_SLOTS:
     {
         int opened = 0, refused = 0;
         const auto seeds = static_cast<std::uint64_t>(
-            std::max(12, qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS") / 50));
+            std::max(testclass::sample(2, 12), qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS") / 50));
         constexpr std::uint64_t first = 30; // In seed 39, a leader of a much older term resumes.
         for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
             LabOptions like;
@@ -299,7 +299,7 @@ private Q_SLOTS:
                     place.constData());
             }
         }
-        QVERIFY2(opened > 2 * refused && refused > 0,
+        QVERIFY2(opened > 2 * refused && (refused > 0 || testclass::triesFewSeeds()),
                  qPrintable(QStringLiteral("%1 and %2").arg(opened).arg(refused)));
     }
 
@@ -340,7 +340,7 @@ private Q_SLOTS:
     void aNodeThatCannotWinNeverDoes()
     {
         int claims = 0;
-        for (std::uint64_t seed = 1; seed <= (testclass::triesFewSeeds() ? 10 : 40); ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(10U, 40U); ++seed) {
             const auto [run, at] = randomIncident(seed);
             const Result<Incident> incident = run.incidentAt(at, 2s);
             if (!incident)

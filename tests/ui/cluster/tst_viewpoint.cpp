@@ -200,7 +200,7 @@ private Q_SLOTS:
     // Nothing reaches the node from some of the others, and the two runs do different things to them.
     void nothingThatANodeCannotSeeChangesAPixel()
     {
-        const std::uint64_t seeds = qEnvironmentVariableIsSet("RAFTARIUM_EVERY_SEED") ? 300 : 24;
+        const std::uint64_t seeds = testclass::sample(5U, 24U, 300U);
         std::uint64_t compared = 0;
         for (std::uint64_t seed = 1; seed <= seeds && !QTest::currentTestFailed(); ++seed) {
             const RuleSet rules = allRuleSets[seed % allRuleSets.size()];

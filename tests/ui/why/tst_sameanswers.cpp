@@ -66,7 +66,7 @@ private Q_SLOTS:
             << "--seed 1 --rules basic --delay 12ms --jitter 3ms --disk-latency 5ms "
                "--loss 99%,to=leader@1s --write x@1.1s,node=S4";
         raft::test::Prng prng(51);
-        for (int i = 0; i < (testclass::triesEverySeed() ? 100 : 8); ++i)
+        for (int i = 0; i < testclass::sample(1, 8, 100); ++i)
             QTest::addRow("generated %d", i) << whyruns::generatedOptions(prng);
     }
 

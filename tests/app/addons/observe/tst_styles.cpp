@@ -323,7 +323,8 @@ private Q_SLOTS:
     void noMixtureOfHabitsIsAccused()
     {
         std::size_t committed = 0;
-        const int runs = std::max(96, qEnvironmentVariableIntValue("RAFTARIUM_STYLE_RUNS"));
+        const int runs =
+            std::max(testclass::sample(24, 96), qEnvironmentVariableIntValue("RAFTARIUM_STYLE_RUNS"));
         for (unsigned seed = 0; seed < static_cast<unsigned>(runs); ++seed) {
             const Simulation run((seed * 37) & AllHabits, seed); // 256 runs have each mixture once
             const check::Verdict verdict = run.verdict();

@@ -292,7 +292,7 @@ private Q_SLOTS:
             for (const QString& argument : arguments)
                 queries << word + u' ' + argument;
         }
-        for (unsigned seed = 0; seed < 400; ++seed) {
+        for (unsigned seed = 0; seed < testclass::sample(40U, 400U); ++seed) {
             std::mt19937 random(seed);
             const auto any = [&random](const QStringList& list) {
                 return list[static_cast<qsizetype>(random()) % list.size()];

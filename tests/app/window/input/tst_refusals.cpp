@@ -75,9 +75,11 @@ private Q_SLOTS:
     {
         using raft::cluster::LabOptions;
         QTest::addColumn<LabOptions>("options");
+        QTest::newRow("all down") << clusterAfter(3, {command::KillNode{NodeId("all")}});
+        if (testclass::triesFewSeeds())
+            return;
         QTest::newRow("healthy") << clusterAfter(5, {});
         QTest::newRow("one node") << clusterAfter(1, {});
-        QTest::newRow("all down") << clusterAfter(3, {command::KillNode{NodeId("all")}});
         QTest::newRow("all paused") << clusterAfter(3, {command::PauseNode{NodeId("all")}});
         QTest::newRow("disks lost") << clusterAfter(
             3, {wipe("S1"), wipe("S2"), command::StartNode{NodeId("all")}});

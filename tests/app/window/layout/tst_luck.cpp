@@ -241,7 +241,7 @@ private Q_SLOTS:
 
     void aSweepFitsASmallScreenInEachLanguage()
     {
-        for (const char* language : {"de", "zh_CN", "en"}) {
+        for (const char* language : testclass::sample<QList<const char*>>({"de"}, {"de", "zh_CN", "en"})) {
             m_shown.reset();
             QVERIFY(sweep(language) && chooseNext(1));
             dialog().setGeometry(2, 2, 1000, 640);

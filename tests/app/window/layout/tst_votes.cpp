@@ -162,7 +162,7 @@ private Q_SLOTS:
 
     void noTextIsCutOrCovered()
     {
-        for (const QString language : {"en", "de", "zh_CN"}) {
+        for (const QString& language : testclass::sample<QStringList>({"de"}, {"en", "de", "zh_CN"})) {
             m_shown.reset();
             m_shown = std::make_unique<ShownWindow>(QSize(1366, 768), language);
             for (const std::size_t nodes : {5U, 9U, 50U}) {

@@ -122,7 +122,7 @@ void print(const QString& source, Report report)
 bool playSeeds(User& user)
 {
     const QString range =
-        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::sample(u"1-4"_s, u"1-12"_s, u"1-120"_s));
+        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::sample(u"1-2"_s, u"1-12"_s, u"1-120"_s));
     const uint first = range.section(u'-', 0, 0).toUInt(), last = range.section(u'-', -1).toUInt();
     if (first == 0 || last < first) {
         print(u"RAFTARIUM_SEEDS must be a seed such as 17, or a range such as 1-2000."_s);
@@ -149,15 +149,18 @@ bool playSeeds(User& user)
 
 bool playScripts(User& user, const QMap<QString, QByteArray>& scripts)
 {
-    int failures = 0;
+    int seen = 0, played = 0, failures = 0;
     for (const auto& [path, text] : scripts.asKeyValueRange()) {
+        if (testclass::leavesOut(seen++, 5))
+            continue;
+        ++played;
         const QStringList lines = QString::fromUtf8(text).split(u'\n').filter(QRegularExpression(u"^[^#]"_s));
         if (const Report report = playInChild(user, {0, lines, true}); !report.failure.isEmpty()) {
             print(QFileInfo(path).fileName(), report);
             ++failures;
         }
     }
-    print(u"\n%1 of %2 scripts failed"_s.arg(failures).arg(scripts.size()));
+    print(u"\n%1 of %2 scripts failed"_s.arg(failures).arg(played));
     return failures == 0 && !scripts.isEmpty();
 }
 

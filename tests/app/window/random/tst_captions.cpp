@@ -49,7 +49,9 @@ private Q_SLOTS:
     void safetyHoldsFromEveryCaption()
     {
         const uint seeds = testclass::triesEverySeed() ? 6 : 1;
-        for (const scenario::Shipped& lesson : scenario::shipped()) {
+        for (int count = 0; const scenario::Shipped& lesson : scenario::shipped()) {
+            if (testclass::leavesOut(count++, 5))
+                continue;
             const auto run = scenario::run(*scenario::find(lesson.name));
             QVERIFY(run);
             for (const scenario::Moment& moment : run->report.moments) {

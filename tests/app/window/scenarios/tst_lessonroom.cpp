@@ -118,7 +118,8 @@ class LessonRoomTest : public QObject {
         const QStringList names = lessons();
         QVERIFY(!names.contains(QString()));
         QStringList problems;
-        for (const QSize size : {QSize(1024, 700), QSize(1280, 720), QSize(1366, 768)}) {
+        for (const QSize size :
+             testclass::sample<QList<QSize>>({{1024, 700}}, {{1024, 700}, {1280, 720}, {1366, 768}})) {
             room.window.resize(size);
             QVERIFY(room.open("00-intro-1-one-server"));
             const QList<QRect> backAndNext = placesOfBackAndNext(room);

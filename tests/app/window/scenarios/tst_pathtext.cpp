@@ -15,6 +15,8 @@
 #include <QMenuBar>
 #include <QScrollArea>
 
+#include <ranges>
+
 namespace tst_pathtext {
 
 using namespace lessonroom;
@@ -242,7 +244,7 @@ private Q_SLOTS:
         Reader reader(room);
         QString onward = "Start the course";
         settle();
-        for (const Lesson& stop : stopsOfPath()) {
+        for (const Lesson& stop : stopsOfPath() | std::views::take(testclass::sample(4, 100))) {
             reader.beginStop(stop);
             for (const std::string& variant : variantsOf(stop)) {
                 QPushButton* button = room.button(variant == "standard" ? onward : "The other ending");

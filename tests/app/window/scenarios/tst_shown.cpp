@@ -78,10 +78,11 @@ private Q_SLOTS:
         const OwnSettings settings;
         Room room;
         QStringList problems;
-        int captions = 0;
+        int lessons = 0, captions = 0;
         for (const raft::course::Chapter& chapter : raft::course::shippedCourse().chapters) {
             for (const raft::course::Lesson& lesson : chapter.lessons) {
-                if (lesson.scenario.exercise || lesson.scenario.isPractice)
+                if (lesson.scenario.exercise || lesson.scenario.isPractice
+                    || testclass::leavesOut(lessons++, 8))
                     continue;
                 for (const std::string& variant : lesson.scenario.variantNames()) {
                     const QString name = QString::fromStdString(lesson.id + ' ' + variant);
@@ -100,7 +101,7 @@ private Q_SLOTS:
         }
         QTextStream(stdout) << problems.join(u'\n'); // Qt Test would cut a long message short.
         QCOMPARE(problems.size(), 0);
-        QCOMPARE_GT(captions, 300);
+        QCOMPARE_GT(captions, testclass::sample(20, 300));
     }
 };
 

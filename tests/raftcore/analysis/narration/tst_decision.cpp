@@ -110,7 +110,9 @@ private Q_SLOTS:
                      qPrintable(QStringLiteral("seed %1, %2, %3").arg(QString::number(seed), name, problem)));
         }
         // The lessons stage what is rare by chance, and each broken rule.
-        for (const scenario::Shipped& each : scenario::shipped()) {
+        for (int count = 0; const scenario::Shipped& each : scenario::shipped()) {
+            if (testclass::leavesOut(count++, 5))
+                continue;
             const auto lesson = scenario::find(each.name);
             for (const std::string& variant : lesson->variantNames()) {
                 const auto run = scenario::run(*lesson, variant);

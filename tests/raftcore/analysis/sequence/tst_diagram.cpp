@@ -188,7 +188,7 @@ void checkNews(const Sheet& sheet, const ShownRun& run, bool hasStream, int& fou
 
 std::uint64_t seeds()
 {
-    return testclass::triesEverySeed() ? 600 : 40;
+    return testclass::sample(8U, 40U, 600U);
 }
 
 ShownRun chaos(std::uint64_t seed)
@@ -242,7 +242,7 @@ private Q_SLOTS:
                 }
             }
         }
-        QVERIFY(news > 1'000 && bands > 100);
+        QVERIFY(news > testclass::sample(100, 1'000) && bands > testclass::sample(10, 100));
     }
 
     void itWorksOnRecordingsOfOtherPrograms()

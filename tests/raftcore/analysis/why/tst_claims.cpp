@@ -142,7 +142,8 @@ class ClaimsTest : public QObject {
         std::vector<qsizetype> lengths;
         for (const ui::Subject& subject : subjectsOf(scene, random)) {
             for (const ui::why::Question& question : ui::why::questionsFor(subject, evidence)) {
-                if (std::ranges::count(asked, question) > 0)
+                if (std::ranges::contains(asked, question)
+                    || (!asked.empty() && testclass::leavesOut(m_questions++, 5)))
                     continue;
                 scene.question = asked.emplace_back(question);
                 const Account account = ui::why::accountFor(question, evidence);
@@ -204,6 +205,7 @@ class ClaimsTest : public QObject {
     std::set<const ClaimKind*> m_confirmed;
     std::array<int, 4> m_decided{}, m_undecided{}; // by sort
     QStringList m_wrong;
+    int m_questions = 0;
 
 private Q_SLOTS:
     void initTestCase()
@@ -286,7 +288,7 @@ private Q_SLOTS:
     void lessons()
     {
         for (std::size_t count = 0; const scenario::Shipped& shipped : scenario::shipped()) {
-            if (testclass::triesFewSeeds() && count++ % 5 != 0)
+            if (testclass::leavesOut(count++, 5))
                 continue;
             const auto lesson = scenario::find(shipped.name);
             std::vector<std::string> variants{std::string(scenario::standard)};

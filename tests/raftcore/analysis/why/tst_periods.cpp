@@ -113,7 +113,7 @@ class PeriodsTest : public QObject {
 private Q_SLOTS:
     void aFaultThatDoesNothingChangesNothing()
     {
-        for (std::uint64_t seed = 1; seed <= (testclass::triesEverySeed() ? 200U : 16U); ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(2U, 16U, 200U); ++seed) {
             test::Prng random(seed);
             const QString options = overlappingFaults(random);
             const QString idle =

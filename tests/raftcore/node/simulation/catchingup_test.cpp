@@ -79,12 +79,14 @@ private Q_SLOTS:
         QTest::addColumn<int>("oneWayMs");
         QTest::addColumn<int>("maxQueueMs");
         QTest::addColumn<bool>("hasSnapshot");
-        QTest::newRow("fast") << 20'000 << 20'000 << 5 << 10'000 << true;
         QTest::newRow("fast, from Raft's log") << 9'000 << 10'000 << 5 << 10'000 << false;
+        QTest::newRow("a short queue, and a slow link") << 3'000 << 500 << 5 << 8 << true;
+        if (testclass::triesFewSeeds())
+            return;
+        QTest::newRow("fast") << 20'000 << 20'000 << 5 << 10'000 << true;
         QTest::newRow("long") << 20'000 << 5'000 << 25 << 10'000 << true;
         QTest::newRow("slow, for more than 30 s") << 5'000 << 200 << 5 << 10'000 << true;
         QTest::newRow("slow, from Raft's log") << 5'000 << 200 << 5 << 10'000 << false;
-        QTest::newRow("a short queue, and a slow link") << 3'000 << 500 << 5 << 8 << true;
         QTest::newRow("a short queue") << 10'000 << 3'000 << 5 << 3 << true;
     }
     void theSenderFillsTheLinkAndDelaysNoHeartbeat()

@@ -220,7 +220,8 @@ class MixedOptionsTest : public QObject {
 private Q_SLOTS:
     void everyMixKeepsAllEntriesOrStopsTheOddMember()
     {
-        const QStringList seeds = qEnvironmentVariable("RAFTARIUM_SEEDS", "1-100").split('-');
+        const QStringList seeds =
+            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::sample("1-12", "1-100")).split('-');
         for (std::uint64_t seed = seeds.first().toULongLong(); seed <= seeds.last().toULongLong(); ++seed) {
             const std::string failure = MixedRun(seed).play();
             QVERIFY2(failure.empty(), ("seed " + std::to_string(seed) + ": " + failure).c_str());

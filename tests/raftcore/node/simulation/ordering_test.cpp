@@ -101,7 +101,7 @@ class OrderingTest : public QObject {
 private Q_SLOTS:
     void tenThousandAppendsKeepTheirOrderThroughTwoFailovers()
     {
-        for (const std::uint64_t seed : seeds("1-4")) {
+        for (const std::uint64_t seed : seeds(testclass::sample("1-1", "1-4"))) {
             FarApart world(seed);
             world.weather.lossOneIn = seed % 2 == 0 ? 100 : 0;
             world.write(2, 10'000, 1'000);
@@ -125,7 +125,7 @@ private Q_SLOTS:
     // Some appends are large, some are in a session, and some have a condition that fails.
     void onlyItsOwnReasonStopsAnAppend()
     {
-        for (const std::uint64_t seed : seeds("1-60")) {
+        for (const std::uint64_t seed : seeds(testclass::sample("1-6", "1-60"))) {
             FarApart world(seed, Dice(seed).between(0ms, 30ms), [seed](NodeOptions& options) {
                 options.requestTimeout = 60s;
                 options.snapshotEntries = seed % 2 == 0 ? 50 : 10'000;
@@ -261,6 +261,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("at");
         QTest::addColumn<int>("bytes");
         QTest::newRow("at the leader") << 30 << 0 << 16;
+        if (testclass::triesFewSeeds())
+            return;
         QTest::newRow("at a follower") << 30 << 1 << 16;
         QTest::newRow("far, and larger") << 100 << 0 << 1'000;
     }

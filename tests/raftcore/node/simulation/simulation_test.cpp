@@ -36,7 +36,7 @@ private Q_SLOTS:
     void noSlipLosesAWriteOrStopsTheMajority()
     {
         const QStringList range =
-            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesFewSeeds() ? "1-50" : "1-300").split('-');
+            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::sample("1-20", "1-300")).split('-');
         const std::uint64_t first = range.first().toULongLong(), last = range.last().toULongLong();
         const std::string only = qgetenv("RAFTARIUM_SLIP").toStdString();
         const std::vector<std::string_view> slips = Operator::slipNames();

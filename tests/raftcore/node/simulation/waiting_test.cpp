@@ -112,7 +112,7 @@ private Q_SLOTS:
     // The leader dies at any moment of the appends' way, so some are in the next leader's log and others are not.
     void aMemberThatIsCatchingUpAnswersThroughAFailover()
     {
-        for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(3U, 24U); ++seed) {
             SlowMember world(seed);
             Host& behind = world.hosts[2];
             const Index session = seed % 3 == 0 ? world.openSession() : Index();

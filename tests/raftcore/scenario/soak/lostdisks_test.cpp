@@ -349,7 +349,7 @@ private Q_SLOTS:
         LabOptions options = labOf(5);
         options.latePackets = true;
         std::size_t wouldBeDropped = 0;
-        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(20U, 100U); ++seed) {
             soak::Case of = soak::lostDisksCaseOf(seed, options, 8s);
             const auto found = soak::run(of).found;
             QVERIFY2(!found, found ? (std::to_string(seed) + ": " + found->code).c_str() : "");
@@ -364,7 +364,7 @@ private Q_SLOTS:
             });
             lab.runUntil(8s);
         }
-        QVERIFY2(wouldBeDropped > 50, "the plan must make packets cross its wipes");
+        QVERIFY2(wouldBeDropped > testclass::sample(5U, 50U), "the plan must make packets cross its wipes");
     }
 
     // S1 returns behind a long link, while the leader compacts its log three times a second.
@@ -399,7 +399,7 @@ private Q_SLOTS:
 
     void theSoakFindsNothing()
     {
-        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        for (std::uint64_t seed = 1; seed <= testclass::sample(20U, 100U); ++seed) {
             const auto found = soak::run(soak::lostDisksCaseOf(seed, labOf(5), 8s)).found;
             QVERIFY2(!found, found ? (std::to_string(seed) + ": " + found->code).c_str() : "");
         }

@@ -199,6 +199,8 @@ private Q_SLOTS:
             of.lab.corrections[OldBehavior::StaleRounds] = Corrections::never;
             if (const std::optional<soak::Found> withoutFix = soak::run(of).found)
                 found.insert(withoutFix->code);
+            if (testclass::triesFewSeeds() && found.contains("stale-read"))
+                break;
         }
         QVERIFY(found.contains("stale-read"));
     }
