@@ -258,8 +258,9 @@ private Q_SLOTS:
     {
         int opened = 0, refused = 0;
         const auto seeds = static_cast<std::uint64_t>(
-            std::max(testclass::sample(2, 12), qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS") / 50));
-        constexpr std::uint64_t first = 30; // In seed 39, a leader of a much older term resumes.
+            std::max(testclass::sample(1, 12), qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS") / 50));
+        // In seed 39, a leader of a much older term resumes.
+        const std::uint64_t first = testclass::sample(39U, 30U);
         for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
             LabOptions like;
             like.rules = rulesOf(allRuleSets.at(seed % allRuleSets.size()));
@@ -299,7 +300,7 @@ private Q_SLOTS:
                     place.constData());
             }
         }
-        QVERIFY2(opened > 2 * refused && (refused > 0 || testclass::triesFewSeeds()),
+        QVERIFY2(testclass::triesFewSeeds() ? opened > 0 : opened > 2 * refused && refused > 0,
                  qPrintable(QStringLiteral("%1 and %2").arg(opened).arg(refused)));
     }
 

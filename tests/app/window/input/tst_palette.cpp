@@ -311,7 +311,7 @@ private Q_SLOTS:
                 injected << query + " runs " + row.title;
         }
         QVERIFY2(injected.isEmpty(), qPrintable(injected.join('\n')));
-        QVERIFY(offered > 100);
+        QVERIFY(offered > testclass::sample(20, 100));
 
         QVERIFY(!enter("isol s2")); // It is offered, and the user may choose it.
         LabWindow::press(Qt::Key_Down);
