@@ -27,19 +27,19 @@ Feed::Feed(Receiver receiver, Schedule schedule, std::function<void()> wakeNode)
 
 void Feed::push(RequestAccepted batch)
 {
-    const std::scoped_lock lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_end)
         return;
     m_bytes += memoryOf(batch);
     m_batches.push_back(std::move(batch));
-    proceed();
+    proceed(std::move(lock));
 }
 
 // A subscriber that keeps up gets all that was applied before its end. One that is far behind must not delay
 // unsubscribe() or the node's stop.
 void Feed::end(Why reason)
 {
-    const std::scoped_lock lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_end)
         return;
     const bool isAwaited =
@@ -47,7 +47,7 @@ void Feed::end(Why reason)
     if (isAwaited && m_bytes >= farBehindBytes)
         dropBatches();
     m_end = std::move(reason);
-    proceed();
+    proceed(std::move(lock));
 }
 
 std::size_t Feed::backlog()
@@ -68,10 +68,14 @@ void Feed::dropBatches()
     m_bytes = 0;
 }
 
-void Feed::proceed()
+// Scheduling can end this feed, so it runs without the lock.
+void Feed::proceed(std::unique_lock<std::mutex> lock)
 {
-    if ((m_end || !m_batches.empty()) && !std::exchange(m_isScheduled, true))
-        m_schedule(shared_from_this());
+    if ((!m_end && m_batches.empty()) || std::exchange(m_isScheduled, true))
+        return;
+    const Schedule schedule = m_schedule; // The last serve() may drop it during the call.
+    lock.unlock();
+    schedule(shared_from_this());
 }
 
 // Each call may cost a change of thread, so small batches travel together.
@@ -103,14 +107,14 @@ void Feed::serve()
         m_schedule = nullptr; // It may own this feed. Nobody reads it again, because m_isScheduled stays set.
         return;
     }
-    const std::scoped_lock lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (thrown) {
         dropBatches();
         if (!std::exchange(m_end, why::Aborted{*thrown}))
             m_wakeNode();
     }
     m_isScheduled = false;
-    proceed();
+    proceed(std::move(lock));
 }
 
 } // namespace raft

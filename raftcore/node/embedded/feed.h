@@ -34,7 +34,7 @@ public:
 
 private:
     Answer takeNext();
-    void proceed();
+    void proceed(std::unique_lock<std::mutex> lock);
     void dropBatches();
 
     Receiver m_receiver; // It belongs to serve().

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A program's own code cannot stall, abort or re-enter its node. These tests have real threads.
+#include "raftcore/node/embedded/feed.h"
 #include "tests/raftcore/node/members.h"
 #include "tests/support/testclass.h"
 
@@ -285,6 +286,15 @@ private Q_SLOTS:
         IS(codeOf(node.send(Append{{"b"}}).get()), "ok");
         QTRY_COMPARE_WITH_TIMEOUT(calls.use_count(), 1, patienceMs);
         QCOMPARE(*calls, 0);
+    }
+
+    // If a context goes while the node signals to it, Qt ends the subscription inside that signal.
+    void aFeedMayEndWhileItIsScheduled()
+    {
+        const auto end = [](const std::shared_ptr<Feed>& scheduled) { scheduled->end(why::Aborted{}); };
+        const auto feed = std::make_shared<Feed>([](const Answer&) { }, end, [] { });
+        feed->push({});
+        QVERIFY(feed->reasonOfEnd());
     }
 };
 
