@@ -113,7 +113,8 @@ private Q_SLOTS:
         walk(*m_lab->window.findChild<app::TopBar*>(), visited);
         for (const QDockWidget* dock : m_lab->window.findChildren<QDockWidget*>())
             walk(*m_lab->showPanel(dock->objectName()), visited);
-        QVERIFY2(visited > 70, qPrintable(QString::number(visited)));
+        // There are about 70, of which some depend on how far the run has played.
+        QVERIFY2(visited > 60, qPrintable(QString::number(visited)));
     }
 
     void spaceSwitchesARuleOnlyForKeyboardUsers()
