@@ -5,6 +5,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <utility>
 
 // The test classes of several folders are compiled as one unit and share a program (tests/CMakeLists.txt). Each file
 // therefore keeps its names in a namespace of its own, and ends it with RAFTARIUM_TEST instead of QTEST_MAIN.
@@ -38,7 +39,7 @@ Size sample(Size few, Size usual, Size every)
 template <class Size>
 Size sample(Size few, Size usual)
 {
-    return sample(few, usual, usual);
+    return triesFewSeeds() ? std::move(few) : std::move(usual);
 }
 
 // Whether plain ./test skips the case with this number, because it tries only one in so many.
