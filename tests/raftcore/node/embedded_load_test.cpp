@@ -149,7 +149,7 @@ private Q_SLOTS:
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
         Texts& blocked = cluster.nodes.at(s1);
         blocks = true;
-        blocked.send(Append{{"set x 1"}});
+        blocked.send(Append{{"set y 1"}}); // It is still open, so it may commit after the next write.
         QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1: One step has blocked"), patienceMs);
         QVERIFY(blocked.status().isStalled && blocked.status().role == Role::Follower);
         IS(cluster.append(s2, "set x 2"), "ok");
