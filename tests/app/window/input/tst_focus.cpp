@@ -7,6 +7,7 @@
 #include "ui/actions/actionbutton.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/faults/linkmatrix.h"
+#include "ui/packets/packetsmodel.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -16,6 +17,8 @@
 #include <QScrollArea>
 #include <QSlider>
 #include <QSpinBox>
+
+#include <ranges>
 
 namespace tst_focus {
 
@@ -111,10 +114,18 @@ private Q_SLOTS:
     {
         int visited = 0;
         walk(*m_lab->window.findChild<app::TopBar*>(), visited);
-        for (const QDockWidget* dock : m_lab->window.findChildren<QDockWidget*>())
-            walk(*m_lab->showPanel(dock->objectName()), visited);
-        // There are about 70, of which some depend on how far the run has played.
-        QVERIFY2(visited > 60, qPrintable(QString::number(visited)));
+        for (const QDockWidget* dock : m_lab->window.findChildren<QDockWidget*>()) {
+            if (dock->objectName() != u"packets")
+                walk(*m_lab->showPanel(dock->objectName()), visited);
+        }
+        // Its buttons need the chosen packet to stay in flight, however far the run plays after each Space.
+        const raft::NodeId all("all");
+        m_lab->window.session().submit(raft::cluster::command::HoldLink{all, all});
+        while (std::ranges::none_of(m_lab->state().inFlight | std::views::values, ui::isHeld)
+               && !QTest::currentTestFailed())
+            settle();
+        walk(*m_lab->showPanel("packets"), visited);
+        QVERIFY2(visited > 70, qPrintable(QString::number(visited)));
     }
 
     void spaceSwitchesARuleOnlyForKeyboardUsers()
