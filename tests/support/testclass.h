@@ -42,7 +42,7 @@ Size sample(Size few, Size usual)
     return triesFewSeeds() ? std::move(few) : std::move(usual);
 }
 
-// Whether plain ./test skips the case with this number, because it tries only one in so many.
+// Plain ./test tries only the cases whose number is a multiple of `oneIn`.
 inline bool leavesOut(std::integral auto number, unsigned oneIn)
 {
     return triesFewSeeds() && static_cast<std::uint64_t>(number) % oneIn != 0;

@@ -244,7 +244,8 @@ private Q_SLOTS:
         Reader reader(room);
         QString onward = "Start the course";
         settle();
-        for (const Lesson& stop : stopsOfPath() | std::views::take(testclass::sample(4, 100))) {
+        const std::vector<Lesson> stops = stopsOfPath();
+        for (const Lesson& stop : stops | std::views::take(testclass::sample(4UZ, stops.size()))) {
             reader.beginStop(stop);
             for (const std::string& variant : variantsOf(stop)) {
                 QPushButton* button = room.button(variant == "standard" ? onward : "The other ending");

@@ -402,12 +402,6 @@ void remember(Step& step)
     }
 }
 
-template <class... Body>
-bool isAnyOf(const trace::Event& event)
-{
-    return (std::holds_alternative<Body>(event.body) || ...);
-}
-
 } // namespace
 
 void forEachStep(const trace::TraceStore& run, const std::function<bool(const Step&)>& visit)
@@ -417,16 +411,16 @@ void forEachStep(const trace::TraceStore& run, const std::function<bool(const St
     std::map<NodeId, Step> steps;
     Step* open = nullptr;
     run.forEach(1, run.size(), [&](const Event& event) {
-        const bool isInput = isAnyOf<PacketDelivered, TimerFired, WriteDurable>(event);
+        const bool isInput = holdsAny<PacketDelivered, TimerFired, WriteDurable>(event.body);
         if (open != nullptr
             && (isInput || event.t != open->input.t
-                || isAnyOf<CommandGiven, Requested, AdminGiven, Stopped>(event))) {
+                || holdsAny<CommandGiven, Requested, AdminGiven, Stopped>(event.body))) {
             open->after = *state.node(open->before.id);
             remember(*open);
             if (!visit(*std::exchange(open, nullptr)))
                 return false;
         }
-        if (isAnyOf<Stopped, AdminGiven>(event))
+        if (holdsAny<Stopped, AdminGiven>(event.body))
             steps[event.node].leaderContact.reset();
         if (isInput) {
             open = &steps[event.node];
