@@ -102,6 +102,8 @@ FORBIDDEN_CALLS = re.compile(r"processEvents\(|BlockingQueuedConnection")
 FORBIDDEN_WORDS = re.compile(r"(?<![\w.-])/work[/]|\.\./share[d]")
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:<([^>]+)>|"([^"]+)")')
 TARGET = re.compile(r"\b(raftcore|ui|app)_([a-z]+)\b")
+CLASS_WITHOUT_MOC = re.compile(r"^class (\w+)[^;{]*: public [^;{]*\{(?!\s*Q_OBJECT)", re.MULTILINE)
+FOUND_CHILD = re.compile(r"findChild(?:ren)?<(?:const )?(?:\w+::)*(\w+)\*>")
 QT_TARGET = re.compile(r"\bQt6::(\w+)")
 
 def files_of(root):
@@ -153,7 +155,17 @@ class Checker:
         self.check_reach([path for path in files if folder_of(path) == "raftcore/analysis/check"])
         self.check_engine([path for path in files if path.name == "CMakeLists.txt" and folder_of(path)])
         self.check_circles()
+        self.check_found_children([path for path in files if path.suffix in (".h", ".cpp")])
         return len(files)
+
+    def check_found_children(self, files):
+        """Qt 6.4 would return any child of the base class, and Qt 6.8 refuses to compile the call."""
+        texts = {path: (self.root / path).read_text(encoding="utf-8", errors="replace") for path in files}
+        without_moc = {name for path in files if path.suffix == ".h" for name in CLASS_WITHOUT_MOC.findall(texts[path])}
+        for path, text in texts.items():
+            for found in FOUND_CHILD.finditer(text):
+                if found[1] in without_moc:
+                    self.offend(path, text.count("\n", 0, found.start()) + 1, f"findChild needs a Q_OBJECT in {found[1]}")
 
     def check_circles(self):
         try:

@@ -102,6 +102,11 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("app/support", "ui/session"), ("app/window", "app/cli")):
             self.assert_include_reported(folder, f'"{target}/x.h"', f"{folder} may not include {target}")
 
+    def test_a_child_is_found_only_by_a_class_that_moc_knows(self):
+        self.write(self.root / "ui/logs/boxes.h",
+                   SPDX + "class Known : public QWidget {\n    Q_OBJECT\n};\nclass Plain : public QWidget {\n};\n")
+        self.assert_reported("tests/ui/x.cpp", SPDX + "findChild<ui::Known*>();\nfindChild<ui::Plain*>();\n", 3, "Q_OBJECT")
+
     def test_the_core_names_no_addon(self):
         for folder in "raftcore/analysis/why", "ui/why", "app/support", "app/cli", "app/window", "app/window/runs":
             for addon in "app/addons", "app/addons/export", "app/addons/outside/diagnosis":

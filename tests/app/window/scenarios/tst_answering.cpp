@@ -80,7 +80,8 @@ class AnsweringTest : public QObject {
     static bool toolbarTells(const Room& room)
     {
         const app::RunStatus& status = room.window.findChild<app::TopBar*>()->status();
-        return !status.findChild<app::CommitButton*>()->toolTip().startsWith(u'–');
+        const auto& button = dynamic_cast<app::CommitButton&>(*status.findChild<QAbstractButton*>());
+        return !button.toolTip().startsWith(u'–');
     }
 
 private Q_SLOTS:
