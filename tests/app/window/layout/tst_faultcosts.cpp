@@ -225,12 +225,11 @@ private Q_SLOTS:
         const auto failedOrLate = [&panel] {
             return panel.findChild<ui::CostsTable*>()->item(2, ui::why::CostLine::Failed)->text().toInt();
         };
-        auto* deadline = dynamic_cast<ui::AmountBox*>(panel.findChild<QDoubleSpinBox*>());
-        QVERIFY(deadline);
-        QCOMPARE(deadline->time(), 3s);
+        auto& deadline = dynamic_cast<ui::AmountBox&>(*panel.findChild<QDoubleSpinBox*>());
+        QCOMPARE(deadline.time(), 3s);
         // Of the 3.5 s of the stall, the first 0.5 s have the requests that time out.
         QVERIFY(std::abs(failedOrLate() - 10) <= 1);
-        deadline->setTime(1s);
+        deadline.setTime(1s);
         QCOMPARE(session().deadline(), 1s);
         QVERIFY(std::abs(failedOrLate() - 50) <= 1);
     }
