@@ -5,6 +5,7 @@
 A file that does not exist yet is created: that is how a new language begins. Its translations stay "unfinished"
 until someone writes them (Qt Linguist edits such files); a test fails as long as one is left.
 """
+import functools
 import os
 import pathlib
 import re
@@ -27,22 +28,27 @@ def call(lupdate, root, *arguments):
     return run.stdout + run.stderr
 
 
+@functools.cache
+def declarations(root: pathlib.Path, file: pathlib.Path) -> set[tuple[str, str, pathlib.Path]]:
+    """The name, the context and the file of each class with a context that this file declares or includes."""
+    text = file.read_text(encoding="utf-8")
+    headers = re.findall(r'^#include "(.+\.h)"', text, re.MULTILINE)
+    return {(*found, file) for found in DECLARATION.findall(text)}.union(*(declarations(root, root / each) for each in headers))
+
+
 def qualify_contexts(root, extracted):
-    """Qt 6.8's lupdate loses the namespace of some classes in headers, and files their strings under the bare name.
-    The class that is meant is the one of that name whose header is nearest to the string."""
-    declared = {}
-    for header in (path for folder in FOLDERS for path in sorted((root / folder).rglob("*.h"))):
-        for name, context in DECLARATION.findall(header.read_text(encoding="utf-8")):
-            declared.setdefault(name, {})[header] = context
+    """Qt 6.8's lupdate loses the namespace of some classes, and files their strings under the bare name.
+    Of the classes of that name that the string's file can see, the nearest is meant."""
     tree = xml.parse(extracted)
     for context in tree.findall("context"):
-        headers = declared.get(context.findtext("name"))
-        for message in context.findall("message") if headers else []:
+        for message in context.findall("message"):
             source = (extracted.parent / message.find("location").get("filename")).resolve()
-            meant = xml.SubElement(tree.getroot(), "context")
-            xml.SubElement(meant, "name").text = headers[max(headers, key=lambda each: len(os.path.commonpath([each, source])))]
-            meant.append(message)
-            context.remove(message)
+            seen = {file: whole for name, whole, file in declarations(root, source) if name == context.findtext("name")}
+            if seen:
+                meant = xml.SubElement(tree.getroot(), "context")
+                xml.SubElement(meant, "name").text = seen[max(seen, key=lambda each: len(os.path.commonpath([each, source])))]
+                meant.append(message)
+                context.remove(message)
     tree.write(extracted, encoding="utf-8")
 
 

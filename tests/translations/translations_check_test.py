@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: MIT
 """The check itself: does each fault make it fail? translations_check_test.py LUPDATE SOURCE_ROOT"""
 import pathlib
+import re
+import runpy
 import shutil
 import sys
 import tempfile
@@ -79,6 +81,19 @@ class Teeth(unittest.TestCase):
             '#include <QCoreApplication>\nQString x(long n) {\n'
             'return QCoreApplication::translate("Panel", "%n "\n "lost", nullptr, static_cast<int>(n)); }\n')
         self.assertRegex(self.found(), "'%n lost' is (not seen by lupdate|unfinished)")  # a newer lupdate sees it
+
+    def test_a_bare_name_means_the_class_that_its_file_sees(self):
+        declaration = "struct Tr {{ RAFT_TR_CONTEXT({})\n"
+        for name, text in {"ui/tr.h": declaration.format("ui::far"), "app/tr.h": declaration.format("app::near"),
+                           "ui/words.h": '#include "ui/tr.h"\n', "app/uses.cpp": '#include "ui/words.h"\n',
+                           "app/own.cpp": '#include "app/tr.h"\n' + declaration.format("app::own")}.items():
+            (self.root / name).parent.mkdir(exist_ok=True)
+            (self.root / name).write_text(text)
+        extracted = self.root / "extracted.ts"
+        extracted.write_text('<TS><context><name>Tr</name><message><location filename="app/uses.cpp"/></message>'
+                             '<message><location filename="app/own.cpp"/></message></context></TS>')
+        runpy.run_path(ROOT / "translations/update.py")["qualify_contexts"](self.root.resolve(), extracted)
+        self.assertEqual(re.findall(r'<name>([\w:]+)</name><message>', extracted.read_text()), ["ui::far", "app::own"])
 
     def test_english_needs_its_plural_forms_only(self):
         (self.root / "translations" / "raftarium_en.ts").write_text(
