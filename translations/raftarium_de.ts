@@ -15826,8 +15826,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 stammt aus einer neueren Raftarium-Version und hat Format %2; diese Version liest Formate bis %3. Die Datei blieb unverändert. Öffnen Sie sie mit der neueren Version.</translation>
     </message>
     <message>
-        <source>%1 is the disk of node %2, but node %3 tried to use it. The file was not changed. Restore its original name.</source>
-        <translation>%1 ist die Festplatte von Knoten %2, aber Knoten %3 wollte sie nutzen. Die Datei blieb unverändert. Geben Sie ihr wieder den ursprünglichen Namen.</translation>
+        <source>%1 is the disk of node %2, but node %3 tried to use it. The file was not changed. Correct the node&apos;s id, or the file&apos;s name.</source>
+        <translation>%1 ist die Festplatte von Knoten %2, aber Knoten %3 wollte sie nutzen. Die Datei blieb unverändert. Korrigieren Sie die ID des Knotens oder den Namen der Datei.</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster (%2 instead of %3). The file was not changed. Move it back to its own directory.</source>

@@ -15791,8 +15791,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 由较新版本的 Raftarium 写入，格式为 %2，而此版本最高支持格式 %3。文件未被修改。请用较新版本打开。</translation>
     </message>
     <message>
-        <source>%1 is the disk of node %2, but node %3 tried to use it. The file was not changed. Restore its original name.</source>
-        <translation>%1 是节点 %2 的磁盘，但节点 %3 试图使用它。文件未被修改。请改回原来的文件名。</translation>
+        <source>%1 is the disk of node %2, but node %3 tried to use it. The file was not changed. Correct the node&apos;s id, or the file&apos;s name.</source>
+        <translation>%1 是节点 %2 的磁盘，但节点 %3 试图使用它。文件未被修改。请更正节点的 ID 或文件名。</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster (%2 instead of %3). The file was not changed. Move it back to its own directory.</source>

@@ -89,7 +89,7 @@ Error wrongNode(const QString& path, const QString& found, const QString& expect
     return error(QCoreApplication::translate(
                      "raft::storage",
                      "%1 is the disk of node %2, but node %3 tried to use it. The file was not "
-                     "changed. Restore its original name.")
+                     "changed. Correct the node's id, or the file's name.")
                      .arg(forPerson(path), found, expected));
 }
 

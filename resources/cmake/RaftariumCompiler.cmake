@@ -18,7 +18,8 @@ function(raftarium_check_compiler result)
     unset(RAFTARIUM_COMPILER_IS_NEW CACHE) # The next attempt asks again.
     string(CONCAT message "Raftarium needs GCC 16 or newer, or Clang with the C++ library of GCC 16 or with libc++ 19. "
       "${CMAKE_CXX_COMPILER} (${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}) has an older C++ library. "
-      "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX.")
+      "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX. "
+      "Raftarium's docs/reference/building.md says how to get one.")
     set(${result} "${message}" PARENT_SCOPE)
   endif()
 endfunction()
