@@ -136,13 +136,14 @@ void QBasicMutex::unlockInternal() noexcept
 
 // ---------------------------------------------------------------- a child process
 
-// QProcess lets a new process share the memory until it begins its program (CLONE_VM, CLONE_VFORK). The sanitizer of gcc
-// 12 takes such a process for the child of a fork and notes that in the memory that is the parent's, too: all other
+// The sanitizer calls our clone() while it holds its own locks, so nothing in it may call the sanitizer.
+static const auto nextClone = original<int(int (*)(void*), void*, int, void*, void*, void*, void*)>("clone");
+
+// QProcess lets a new process share the memory until it begins its program (CLONE_VM, CLONE_VFORK). The sanitizer
+// takes such a process for the child of a fork and notes that in the memory that is the parent's, too: all other
 // threads are forgotten, and the next one that starts is the end. With a copy of the memory it is right.
-extern "C" int clone(int (*function)(void*), void* stack, int flags, void* argument, ...)
+extern "C" [[gnu::no_sanitize("thread")]] int clone(int (*function)(void*), void* stack, int flags, void* argument, ...)
 {
-    using Clone = int(int (*)(void*), void*, int, void*, void*, void*, void*);
-    static const auto next = original<Clone>("clone"); // the sanitizer's
     std::va_list more;
     va_start(more, argument);
     void* const parentId = va_arg(more, void*);
@@ -150,5 +151,5 @@ extern "C" int clone(int (*function)(void*), void* stack, int flags, void* argum
     void* const childId = va_arg(more, void*);
     va_end(more);
     const int sharing = CLONE_VM | CLONE_VFORK;
-    return next(function, stack, (flags & sharing) == sharing ? flags & ~sharing : flags, argument, parentId, storage, childId);
+    return nextClone(function, stack, (flags & sharing) == sharing ? flags & ~sharing : flags, argument, parentId, storage, childId);
 }
