@@ -120,7 +120,7 @@ bool QThreadPool::waitForDone(int milliseconds)
 
 // ---------------------------------------------------------------- a contended QMutex
 
-void QBasicMutex::lockInternal()
+void QBasicMutex::lockInternal() noexcept
 {
     static const auto next = original<void(QBasicMutex*)>("_ZN11QBasicMutex12lockInternalEv");
     next(this);
